@@ -18,6 +18,9 @@ public record SizeLimits(int entryBytesMax) {
     /** What etcd adds to {@code --max-request-bytes} for a gRPC message, and for a fragment of a watch response. */
     public static final int MESSAGE_OVERHEAD_BYTES = 512 * 1024;
 
+    /** A longer value is loaded once for all who ask for it, and is sent over gRPC without a copy. */
+    public static final int COPIED_VALUE_BYTES_MAX = 64 << 10;
+
     /** Entries are proposed and sent together up to this size, and one entry beyond it. */
     public static final int BATCH_BYTES = 1 << 20;
 

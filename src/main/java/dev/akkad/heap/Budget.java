@@ -18,7 +18,7 @@ public enum Budget {
     ARRIVING("arriving requests"),
     /** Requests above the default size, until their calls end. */
     LARGE_REQUESTS("large requests"),
-    /** The entries of unanswered writes. */
+    /** The entries of unanswered writes, which take the place of their requests. */
     WRITES("waiting writes"),
     /** From when a reader loads a value until the client has received it. */
     RESPONSES("unread responses"),
@@ -28,7 +28,7 @@ public enum Budget {
     WATCHES("watches"),
     /** Events on their way to watchers. */
     EVENTS("unread events"),
-    /** Long watch responses that are encoded and not yet sent. */
+    /** Watch responses that are encoded and not yet sent. */
     WATCH_RESPONSES("unread watch responses"),
     /** The buffers of downloads, and the indexes of the old tables that they pin. */
     SNAPSHOTS("snapshot downloads"),

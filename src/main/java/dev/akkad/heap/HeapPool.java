@@ -2,6 +2,7 @@ package dev.akkad.heap;
 
 import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.IdentityHashMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
@@ -42,6 +43,11 @@ public final class HeapPool {
 
     private final HeapPlan plan;
     private final Tally held = new Tally();
+    private final Holder own = new Holder(this, new Client(""), "");
+
+    /** How many responses hold each large value. Guarded by itself. */
+    private final IdentityHashMap<byte[], Integer> sharers = new IdentityHashMap<>();
+
     private final WatchMemory watches = new WatchMemory(this);
 
     /** The plan's figures for data within their reserve, which is the usual case on the path of each call. */
@@ -50,6 +56,7 @@ public final class HeapPool {
     private volatile LongSupplier dataBytes = () -> 0;
     private volatile LongSupplier reservedBytes = () -> 0;
     private volatile LongSupplier logBytes = () -> 0;
+    private volatile long responseBytesMax = Long.MAX_VALUE;
 
     /** The minimums for some amount of data, and all that they and the headrooms set aside. */
     private static final class Shares {
@@ -104,11 +111,41 @@ public final class HeapPool {
         return reclaimer.add(client, address);
     }
 
+    /** For a request of the member itself. It lasts until {@link Reservation#letGo}. */
+    public Reservation reserve() {
+        return new Reservation(own, null);
+    }
+
+    /** Sets a limit below the plan's, for a simulation, whose plan has none. */
+    public void limitResponses(long bytes) {
+        responseBytesMax = bytes;
+    }
+
+    /** Each sharer has added the whole value, so all but the first are taken off again. */
+    void addSharers(byte[] value, int change) {
+        synchronized (sharers) {
+            int before = sharers.getOrDefault(value, 0);
+            if (before + change == 0) {
+                sharers.remove(value);
+            } else {
+                sharers.put(value, before + change);
+                held.add(Budget.RESPONSES, before == 0 ? 0 : (long) -change * value.length);
+            }
+        }
+    }
+
+    /** Whether a further response holds this array at no cost. */
+    public boolean isShared(byte[] value) {
+        synchronized (sharers) {
+            return sharers.containsKey(value);
+        }
+    }
+
     public long heldBytes(Budget budget) {
         return budget == Budget.LOG ? logBytes.getAsLong() : held.of(budget);
     }
 
-    /** Counts what no connection holds, such as a write whose client may have gone. A negative change gives back. */
+    /** Counts what no call holds, such as the events that watchers share. A negative change gives back. */
     public void add(Budget budget, long change) {
         held.add(budget, change);
     }
@@ -149,7 +186,10 @@ public final class HeapPool {
         long data = dataBytes();
         Set<Budget> rivals = EnumSet.of(budget);
         if (poolLeftFor(budget, data) < plan.maximumBytes(budget, data)) {
-            Budget.ALL.stream().filter(this::drawsFromShared).forEach(rivals::add);
+            // A write stays until it is applied, whatever happens to its call.
+            Budget.ALL.stream()
+                    .filter(other -> other != Budget.WRITES && drawsFromShared(other))
+                    .forEach(rivals::add);
         }
         return rivals;
     }
@@ -160,7 +200,7 @@ public final class HeapPool {
 
     /**
      * Whether the budget has room for so much more of what no connection holds. It may use the headroom, because a call
-     * was admitted for it. To make room, holdings may be reclaimed.
+     * was admitted for it. To make room, reservations may be reclaimed.
      */
     public boolean hasRoom(Budget budget, long bytes) {
         return hasRoom(budget, bytes, null);
@@ -168,6 +208,9 @@ public final class HeapPool {
 
     boolean hasRoom(Budget budget, long bytes, @Nullable Holder asker) {
         long held = heldBytes(budget);
+        if (budget == Budget.RESPONSES && bytes > responseBytesMax - held) {
+            return false;
+        }
         // The usual case reads no other budget's counter, which other processors keep changing.
         boolean isWithinMinimum = bytes <= usual.minimums[budget.ordinal()] - held;
         return isWithinMinimum || bytes <= limitBytes(budget) - held || reclaimer.makeRoom(budget, bytes, asker);

@@ -4,16 +4,16 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One connection of a {@link Client}, with the holdings of its calls. Thread-safe. */
+/** One connection of a {@link Client}, with the reservations of its calls. Thread-safe. */
 public final class Holder {
     final HeapPool pool;
     final Client client;
     final String address;
     final Tally held = new Tally();
 
-    // A list of the holdings' own links, because a set would allocate for each call. Guarded by this.
-    private @Nullable Holding newest;
-    private int holdings;
+    // A list of the reservations' own links, because a set would allocate for each call. Guarded by this.
+    private @Nullable Reservation newest;
+    private int reservations;
     private boolean isClosed;
 
     Holder(HeapPool pool, Client client, String address) {
@@ -23,17 +23,17 @@ public final class Holder {
     }
 
     /** It holds nothing yet. If the connection is closed, it never will. */
-    public Holding hold(Holding.Owner owner) {
-        Holding holding = new Holding(this, owner);
-        if (!link(holding)) {
-            holding.close();
+    public Reservation hold(Reservation.Owner owner) {
+        Reservation reservation = new Reservation(this, owner);
+        if (!link(reservation)) {
+            reservation.close();
         }
-        return holding;
+        return reservation;
     }
 
-    /** Call once a second, on the thread of the holdings' owners, so that those that stall are noticed. */
+    /** Call once a second, on the thread of the reservations' owners, so that those that stall are noticed. */
     public void onSecond() {
-        holdings().forEach(Holding::onSecond);
+        reservations().forEach(Reservation::onSecond);
     }
 
     /** Returns all that the connection and its calls hold. */
@@ -41,36 +41,36 @@ public final class Holder {
         synchronized (this) {
             isClosed = true;
         }
-        holdings().forEach(Holding::close);
+        reservations().forEach(Reservation::close);
         pool.reclaimer.remove(this);
     }
 
-    public synchronized int holdingCount() {
-        return holdings;
+    public synchronized int reservationCount() {
+        return reservations;
     }
 
     /** The newest first. */
-    synchronized List<Holding> holdings() {
-        List<Holding> all = new ArrayList<>(holdings);
-        for (Holding each = newest; each != null; each = each.older) {
+    synchronized List<Reservation> reservations() {
+        List<Reservation> all = new ArrayList<>(reservations);
+        for (Reservation each = newest; each != null; each = each.older) {
             all.add(each);
         }
         return all;
     }
 
-    private synchronized boolean link(Holding holding) {
-        holding.older = newest;
+    private synchronized boolean link(Reservation reservation) {
+        reservation.older = newest;
         if (newest != null) {
-            newest.newer = holding;
+            newest.newer = reservation;
         }
-        newest = holding;
-        holdings++;
+        newest = reservation;
+        reservations++;
         return !isClosed;
     }
 
-    synchronized void unlink(Holding holding) {
-        Holding older = holding.older;
-        Holding newer = holding.newer;
+    synchronized void unlink(Reservation reservation) {
+        Reservation older = reservation.older;
+        Reservation newer = reservation.newer;
         if (older != null) {
             older.newer = newer;
         }
@@ -79,9 +79,9 @@ public final class Holder {
         } else {
             newest = older;
         }
-        holding.older = null;
-        holding.newer = null;
-        holdings--;
+        reservation.older = null;
+        reservation.newer = null;
+        reservations--;
     }
 
     void add(Budget budget, long bytes) {

@@ -1,7 +1,7 @@
 package dev.akkad.heap;
 
 import dev.akkad.base.ByteCounts;
-import dev.akkad.heap.Holding.Reason;
+import dev.akkad.heap.Reservation.Reason;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -23,17 +23,17 @@ import org.jspecify.annotations.Nullable;
  * Decides who gives way when a budget is at its limit. Thread-safe.
  *
  * <ol>
- *   <li>Holdings whose clients have stalled are reclaimed, the longest stall first. A client that holds far more
+ *   <li>Reservations whose clients have stalled are reclaimed, the longest stall first. A client that holds far more
  *       than theirs has to wait longer for that.
  *   <li>A client that holds far less than another gets the budget's headroom. Among the connections of one client, the
  *       same holds for a connection.
- *   <li>When that is used up too, the interruptible holdings of that other are reclaimed, down to the limit. The other
+ *   <li>When that is used up too, the interruptible reservations of that other are reclaimed, down to the limit. The other
  *       cannot take the headroom back, so it is not interrupted again until the rest have grown by as much.
  *   <li>Otherwise the request is refused. So a crowd of equal clients does not displace those that came first.
  * </ol>
  */
 final class Reclaimer {
-    /** A search visits every client and stalled holding, so each refusal pays for only this many of those visits. */
+    /** A search visits every client and stalled reservation, so each refusal pays for only this many of those visits. */
     private static final int VISITS_PER_REFUSAL = 64;
 
     /**
@@ -56,7 +56,7 @@ final class Reclaimer {
     private final Map<String, Client> clients = new LinkedHashMap<>();
 
     /** The longest stall first. */
-    private final Set<Holding> stalled = new LinkedHashSet<>();
+    private final Set<Reservation> stalled = new LinkedHashSet<>();
 
     /** By budget, the connection that the last search has found. */
     private final Map<Budget, Holder> heaviest = new EnumMap<>(Budget.class);
@@ -90,11 +90,11 @@ final class Reclaimer {
         }
     }
 
-    synchronized void onStallChanged(Holding holding) {
-        if (holding.isStalled() && !holding.isClosed()) {
-            stalled.add(holding);
+    synchronized void onStallChanged(Reservation reservation) {
+        if (reservation.isStalled() && !reservation.isClosed()) {
+            stalled.add(reservation);
         } else {
-            stalled.remove(holding);
+            stalled.remove(reservation);
         }
     }
 
@@ -122,7 +122,7 @@ final class Reclaimer {
         }
         boolean hasRoom = claim.fits(0) || claim.fitsHeadroom();
         Holder found = heaviest.get(claim.budget);
-        int visits = holders + stalled.size() + (found != null && claim.isOutweighed() ? found.holdingCount() : 0);
+        int visits = holders + stalled.size() + (found != null && claim.isOutweighed() ? found.reservationCount() : 0);
         unpaidVisits.put(kind, hasRoom ? 0 : visits);
         return hasRoom;
     }
@@ -136,12 +136,12 @@ final class Reclaimer {
             reclaimHeaviest(
                     claim.rivals,
                     claim::isOutweighedBy,
-                    holding -> holding.owner.isInterruptible(),
+                    reservation -> reservation.owner().isInterruptible(),
                     () -> claim.fits(passing));
         }
     }
 
-    /** By now other holdings may have stalled, so a search may find more. */
+    /** By now other reservations may have stalled, so a search may find more. */
     synchronized void onSecond() {
         unpaidVisits.clear();
         reclaimedInSecond.clear();
@@ -161,33 +161,37 @@ final class Reclaimer {
         reclaimHeaviest(
                 budgets,
                 any -> true,
-                holding -> holding.owner.isInterruptible()
-                        || (holding.bytes(Budget.SNAPSHOTS) > 0 && downloadsHoldMost.getAsBoolean()),
+                reservation -> reservation.owner().isInterruptible()
+                        || (reservation.bytes(Budget.SNAPSHOTS) > 0 && downloadsHoldMost.getAsBoolean()),
                 isEnough);
     }
 
-    synchronized void reclaimStalled(Set<Budget> budgets, Predicate<Holding> mayEnd, BooleanSupplier isEnough) {
-        for (Holding holding : List.copyOf(stalled)) {
+    synchronized void reclaimStalled(Set<Budget> budgets, Predicate<Reservation> mayEnd, BooleanSupplier isEnough) {
+        for (Reservation reservation : List.copyOf(stalled)) {
             if (isEnough.getAsBoolean()) {
                 return;
             }
-            if (holding.bytes(budgets) > 0 && mayEnd.test(holding)) {
-                reclaim(holding, Reason.STALLED);
+            if (reservation.bytes(budgets) > 0 && mayEnd.test(reservation)) {
+                reclaim(reservation, Reason.STALLED);
             }
         }
     }
 
     private void reclaimHeaviest(
-            Set<Budget> budgets, Predicate<Holder> mustGiveWay, Predicate<Holding> mayEnd, BooleanSupplier isEnough) {
+            Set<Budget> budgets,
+            Predicate<Holder> mustGiveWay,
+            Predicate<Reservation> mayEnd,
+            BooleanSupplier isEnough) {
         for (Client client : heaviestFirst(clients.values(), each -> each.held.of(budgets))) {
             for (Holder holder : heaviestFirst(client.holders, each -> each.held.of(budgets))) {
                 if (isEnough.getAsBoolean()) {
                     return;
                 }
-                for (Holding holding : mustGiveWay.test(holder) ? largestFirst(holder, budgets) : List.<Holding>of()) {
+                for (Reservation reservation :
+                        mustGiveWay.test(holder) ? largestFirst(holder, budgets) : List.<Reservation>of()) {
                     boolean isDue = !isEnough.getAsBoolean() && mustGiveWay.test(holder);
-                    if (isDue && holding.bytes(budgets) > 0 && mayEnd.test(holding)) {
-                        reclaim(holding, Reason.HOLDS_MOST);
+                    if (isDue && reservation.bytes(budgets) > 0 && mayEnd.test(reservation)) {
+                        reclaim(reservation, Reason.HOLDS_MOST);
                     }
                 }
             }
@@ -195,21 +199,21 @@ final class Reclaimer {
     }
 
     /**
-     * Of equal calls the oldest is first, because a leak has forgotten that one. The connection's own holding is last.
+     * Of equal calls the oldest is first, because a leak has forgotten that one. The connection's own reservation is last.
      */
-    private static List<Holding> largestFirst(Holder holder, Set<Budget> budgets) {
-        List<Holding> oldestFirst = holder.holdings();
+    private static List<Reservation> largestFirst(Holder holder, Set<Budget> budgets) {
+        List<Reservation> oldestFirst = holder.reservations();
         Collections.reverse(oldestFirst);
         return heaviestFirst(oldestFirst, each -> each.bytes(Budget.CONNECTIONS) > 0 ? 0 : each.bytes(budgets));
     }
 
-    private void reclaim(Holding holding, Reason reason) {
-        Budget largest = holding.largestBudget();
-        long bytes = holding.bytes(largest);
-        if (holding.closeIfOpen()) {
+    private void reclaim(Reservation reservation, Reason reason) {
+        Budget largest = reservation.largestBudget();
+        long bytes = reservation.bytes(largest);
+        if (reservation.closeIfOpen()) {
             reclaimedBytes += bytes;
             reclaims.add(largest, 1);
-            holding.owner.onReclaimed(largest, reason);
+            reservation.owner().onReclaimed(largest, reason);
         }
     }
 
@@ -304,7 +308,7 @@ final class Reclaimer {
         }
 
         /** A leak must not grow at the cost of a client that holds little and has only paused. */
-        boolean mayTakeFrom(Holding stalled) {
+        boolean mayTakeFrom(Reservation stalled) {
             if (asker == null || stalled.isStalledForLong()) {
                 return true;
             }

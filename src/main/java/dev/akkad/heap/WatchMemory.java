@@ -33,12 +33,12 @@ public final class WatchMemory {
 
     /** For the member's own watches, which are bounded by the calls that open them. */
     public static Share unlimited() {
-        return HeapPool.UNLIMITED.watches().of(Holding.unlimited());
+        return HeapPool.UNLIMITED.watches().of(Reservation.unlimited());
     }
 
-    /** @param holding that of the stream's call */
-    public Share of(Holding holding) {
-        return new Share(holding);
+    /** @param reservation that of the stream's call */
+    public Share of(Reservation reservation) {
+        return new Share(reservation);
     }
 
     public long heldBytes() {
@@ -58,37 +58,33 @@ public final class WatchMemory {
         return bytes <= QUEUED_BYTES_MIN || bytes <= pool.limitBytes(Budget.EVENTS);
     }
 
-    private boolean hasRoomForFrames() {
-        return pool.heldBytes(Budget.WATCH_RESPONSES) <= pool.limitBytes(Budget.WATCH_RESPONSES);
-    }
-
-    /** What one stream holds. Once its holding is closed, changes count for nothing. */
+    /** What one stream holds. Once its reservation is closed, changes count for nothing. */
     public final class Share {
-        private final Holding holding;
+        private final Reservation reservation;
         /** The events that it holds, as if no other stream did. */
         private final AtomicLong sharedBytes = new AtomicLong();
 
         private boolean isClosed;
 
-        private Share(Holding holding) {
-            this.holding = holding;
+        private Share(Reservation reservation) {
+            this.reservation = reservation;
         }
 
         public boolean hasRoomForWatcher() {
-            return holding.hasRoom(Budget.WATCHES, WATCHER_BYTES);
+            return reservation.hasRoom(Budget.WATCHES, WATCHER_BYTES);
         }
 
         /**
          * Whether other streams have used up the budget, so that its client may find room later or on another member.
          */
         public boolean isCrowdedOut() {
-            return 2 * holding.bytes(Budget.WATCHES) < pool.heldBytes(Budget.WATCHES)
+            return 2 * reservation.bytes(Budget.WATCHES) < pool.heldBytes(Budget.WATCHES)
                     || pool.takenByWrites(Budget.WATCHES) > pool.headroomBytes(Budget.WATCHES);
         }
 
         /** @param change 1 or −1 */
         public void countWatcher(long keyBytes, int change) {
-            holding.add(Budget.WATCHES, change * (WATCHER_BYTES + keyBytes));
+            reservation.add(Budget.WATCHES, change * (WATCHER_BYTES + keyBytes));
         }
 
         /** The same for a refused watch, until its client has room for the response. */
@@ -103,7 +99,7 @@ public final class WatchMemory {
 
         /** A stream that sends these faster than they are answered is ended. */
         private void countUnrefusable(long bytes) {
-            holding.add(Budget.WATCHES, bytes);
+            reservation.add(Budget.WATCHES, bytes);
             if (bytes > 0) {
                 pool.reclaimExcess();
             }
@@ -111,16 +107,16 @@ public final class WatchMemory {
 
         /** Spans count with their watches. As events, they could keep their own stream from reading them. */
         public void addSpans(long bytes) {
-            holding.add(Budget.WATCHES, bytes);
+            reservation.add(Budget.WATCHES, bytes);
         }
 
         /** @param bytes negative for events that have left a queue */
         public synchronized void addEvents(long bytes) {
-            holding.add(Budget.EVENTS, isClosed ? 0 : bytes);
+            reservation.add(Budget.EVENTS, isClosed ? 0 : bytes);
         }
 
         /**
-         * For events that other streams may hold too, and that therefore belong to no holding. The caller must give
+         * For events that other streams may hold too, and that therefore belong to no reservation. The caller must give
          * them back, also after the stream has ended.
          *
          * @param bytes by how much more this stream holds
@@ -139,7 +135,7 @@ public final class WatchMemory {
 
         /** Whether the stream must queue no more events for now. */
         public boolean isFull() {
-            return holding.bytes(Budget.EVENTS) + sharedBytes.get() > QUEUED_BYTES_MIN && !hasRoomToSpare();
+            return reservation.bytes(Budget.EVENTS) + sharedBytes.get() > QUEUED_BYTES_MIN && !hasRoomToSpare();
         }
 
         /** If not, even an empty stream may queue only {@link #QUEUED_BYTES_MIN}. */
@@ -147,34 +143,26 @@ public final class WatchMemory {
             return hasRoomForHistory();
         }
 
-        /** Returns false, and takes nothing, if the response must wait. */
-        public boolean takeFrame(long bytes) {
-            boolean hasRoom = hasRoomForFrames();
-            if (hasRoom) {
-                holding.add(Budget.WATCH_RESPONSES, bytes);
-            }
-            return hasRoom;
+        /** If not, a long response must wait. Its transport counts it. */
+        public boolean hasRoomForFrames() {
+            return pool.heldBytes(Budget.WATCH_RESPONSES) <= pool.limitBytes(Budget.WATCH_RESPONSES);
         }
 
-        public void releaseFrames() {
-            holding.set(Budget.WATCH_RESPONSES, 0);
-        }
-
-        /** For a stream that has ended. Its call goes on holding until the client has read the end. */
+        /** For a stream that has ended. Its call's reservation lasts until the client has read the end. */
         public synchronized void close() {
             isClosed = true;
-            holding.set(Budget.EVENTS, 0);
+            reservation.set(Budget.EVENTS, 0);
         }
 
         /** Not while any bytes get through: on a connection with many streams, one response may take long. */
         public boolean isStalled() {
-            return holding.isStalled();
+            return reservation.isStalled();
         }
 
         /** Whether it holds memory that other streams may be waiting for. */
         public boolean blocksOthers() {
-            boolean blocksEvents = holding.bytes(Budget.EVENTS) > 0 && !hasRoomForHistory();
-            return blocksEvents || (holding.bytes(Budget.WATCH_RESPONSES) > 0 && !hasRoomForFrames());
+            boolean blocksEvents = reservation.bytes(Budget.EVENTS) > 0 && !hasRoomForHistory();
+            return blocksEvents || (reservation.bytes(Budget.WATCH_RESPONSES) > 0 && !hasRoomForFrames());
         }
     }
 }

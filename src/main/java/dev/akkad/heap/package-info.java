@@ -5,7 +5,7 @@
  * dev.akkad.heap.HeapPool} counts what is in use, in three steps:
  *
  * <pre>
- *  HeapPool ── Client ──────────── Holder ────────── Holding
+ *  HeapPool ── Client ──────────── Holder ────────── Reservation
  *  a member    an address or a     one connection    one call, or the
  *              certificate's name                    connection itself
  * </pre>

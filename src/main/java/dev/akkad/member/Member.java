@@ -23,8 +23,10 @@ public interface Member extends MemberAccess {
         return InitialAuthState.SETTLED;
     }
 
-    /** Memory accounting for responses. The receiver of a large one must reserve for it at once, on the same thread. */
-    AnswerMemory answers();
+    /** {@code --max-txn-ops}, at which the parsing of a transaction stops. */
+    default int txnOpsMax() {
+        return Integer.MAX_VALUE;
+    }
 
     default HeapPool heap() {
         return HeapPool.UNLIMITED;

@@ -1,6 +1,9 @@
 package dev.akkad.member;
 
+import dev.akkad.heap.Reservation;
 import dev.akkad.machine.Applied;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A callback for a response, completed exactly once, on one of the member's threads.
@@ -30,5 +33,31 @@ public interface Reply<T> {
     /** Tells the connections of one origin apart; empty = unknown. */
     default String connection() {
         return "";
+    }
+
+    /** Where the request and its response are counted. Without one, they count as the member's own. */
+    default @Nullable Reservation reservation() {
+        return null;
+    }
+
+    /** A reply for the same caller, whose value goes to {@code instead}. */
+    default Reply<T> via(Consumer<T> instead) {
+        Reply<T> caller = this;
+        return new Reply<>() {
+            @Override
+            public void complete(T value) {
+                instead.accept(value);
+            }
+
+            @Override
+            public boolean isWanted() {
+                return caller.isWanted();
+            }
+
+            @Override
+            public @Nullable Reservation reservation() {
+                return caller.reservation();
+            }
+        };
     }
 }

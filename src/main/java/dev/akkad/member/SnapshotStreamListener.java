@@ -1,7 +1,7 @@
 package dev.akkad.member;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.heap.Holding;
+import dev.akkad.heap.Reservation;
 import dev.akkad.machine.request.EtcdError;
 
 /** Receives a {@link SnapshotStream}, on the thread that reads the store; must not block. */
@@ -18,8 +18,8 @@ public interface SnapshotStreamListener {
     void onPiece(Bytes piece);
 
     /** Where the download's buffers and the tables that it pins are counted. It is asked once. */
-    default Holding memory() {
-        return Holding.unlimited();
+    default Reservation memory() {
+        return Reservation.unlimited();
     }
 
     /** The stream has failed; no call follows. */

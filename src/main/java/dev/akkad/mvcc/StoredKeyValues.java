@@ -137,7 +137,12 @@ public final class StoredKeyValues extends AbstractList<KeyValue> implements Ran
     @Override
     public KeyValue get(int index) {
         Objects.checkIndex(index, size());
-        return KeyValueCodec.decode(chunk(index).copyOfRange(begin(index), begin(index) + encodedLength(index)));
+        Bytes chunk = chunk(index);
+        // The value of a large record stays in its array, which other responses may share.
+        return KeyValueCodec.decode(
+                encodedLength(index) > CHUNK_BYTES_MAX
+                        ? chunk
+                        : chunk.copyOfRange(begin(index), begin(index) + encodedLength(index)));
     }
 
     @Override
@@ -158,6 +163,11 @@ public final class StoredKeyValues extends AbstractList<KeyValue> implements Ran
     public <E extends Exception> void write(int index, Sink<E> sink) throws E {
         Bytes chunk = chunk(index);
         sink.write(chunk.unsafeBacking(), chunk.offset() + begin(index), encodedLength(index));
+    }
+
+    /** The elements that are longer than this, which must exceed the length of a packed chunk. */
+    public List<Bytes> recordsAbove(int bytes) {
+        return Arrays.stream(chunks).filter(chunk -> chunk.length() > bytes).toList();
     }
 
     /** The approximate heap size of the list. */

@@ -5,10 +5,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.akkad.base.Bytes;
 import dev.akkad.base.Checks;
+import dev.akkad.heap.Budget;
+import dev.akkad.heap.Reservation;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Response;
 import dev.akkad.member.Reply;
+import dev.akkad.member.ResponseBudget;
 import dev.akkad.member.auth.Credentials;
 import dev.akkad.net.http.HttpExchange;
 import dev.akkad.net.http.RequestHead;
@@ -54,6 +57,7 @@ public final class Exchange {
             BAD_REQUEST);
 
     private final HttpExchange http;
+    private final Reservation reservation;
     private final Executor loop;
     private final Supplier<Credentials> caller;
     private volatile boolean isOver;
@@ -62,8 +66,9 @@ public final class Exchange {
     private Runnable onEnd = () -> {};
 
     /** @param caller is asked anew for each check, so that a stream ends with its login */
-    public Exchange(HttpExchange http, Executor loop, Supplier<Credentials> caller) {
+    public Exchange(HttpExchange http, Reservation reservation, Executor loop, Supplier<Credentials> caller) {
         this.http = http;
+        this.reservation = reservation;
         this.loop = loop;
         this.caller = caller;
         http.setHeader("Cache-Control", "no-store").onClosed(this::over);
@@ -138,12 +143,33 @@ public final class Exchange {
     /** A reply of the member that goes on on the loop, or ends the exchange with its refusal. */
     Reply<Outcome> then(Consumer<Response> next) {
         return outcome -> {
-            if (outcome instanceof Outcome.Done done) {
-                later(() -> next.accept(done.response()));
+            if (outcome instanceof Outcome.Refused refused) {
+                refuse(refused.error());
+                return;
+            }
+            Response response = ((Outcome.Done) outcome).response();
+            ResponseBudget charged = ResponseBudget.charge(response, reservation, true);
+            if (charged == null) {
+                refuse(EtcdError.ANSWERS_TOO_LARGE);
             } else {
-                refuse(((Outcome.Refused) outcome).error());
+                later(() -> next.accept(response));
+                loop.execute(charged::giveBack);
             }
         };
+    }
+
+    /** Runs {@code write} on the loop, and counts its body until then. From there on the connection counts it. */
+    private void send(int bytes, Runnable write) {
+        if (!ResponseBudget.fits(reservation, bytes)) {
+            refuse(EtcdError.ANSWERS_TOO_LARGE);
+            return;
+        }
+        reservation.add(Budget.RESPONSES, bytes);
+        later(() -> {
+            reservation.add(Budget.RESPONSES, -bytes);
+            write.run();
+            over();
+        });
     }
 
     public void answer(ObjectNode json) {
@@ -154,23 +180,21 @@ public final class Exchange {
         if (status == OK) {
             decision.complete(Optional.empty());
         }
-        later(() -> {
+        send(json.length(), () -> {
             if (!http.hasBegun()) {
                 http.setHeader("Content-Type", "application/json");
             }
             http.respond(status, json + "\n");
-            over();
         });
     }
 
     void download(Bytes content) {
         decision.complete(Optional.empty());
-        later(() -> {
-            http.setHeader("Content-Type", "application/octet-stream")
-                    .setHeader("Content-Disposition", "attachment")
-                    .respond(OK, content.unsafeArray());
-            over();
-        });
+        send(
+                content.length(),
+                () -> http.setHeader("Content-Type", "application/octet-stream")
+                        .setHeader("Content-Disposition", "attachment")
+                        .respond(OK, content.unsafeArray()));
     }
 
     /** One line of a stream; call on the loop. @return false if it was left out, because the viewer does not read */

@@ -1,13 +1,14 @@
 package dev.akkad.page;
 
+import dev.akkad.api.call.CallPolicy;
 import dev.akkad.api.call.ClientConnections;
+import dev.akkad.api.call.HttpAdmission;
 import dev.akkad.api.call.ListenAddress;
 import dev.akkad.api.call.Oversight;
-import dev.akkad.api.http.PageMemory;
 import dev.akkad.api.port.Listener;
 import dev.akkad.api.port.PortLoop;
 import dev.akkad.api.port.PortThreads;
-import dev.akkad.heap.Budget;
+import dev.akkad.heap.Reservation;
 import dev.akkad.machine.request.Privilege;
 import dev.akkad.member.FaultApi;
 import dev.akkad.member.Startup;
@@ -194,7 +195,8 @@ public final class PageServer {
     }
 
     private void serve(HttpExchange http) {
-        if (!PageMemory.admit(http, Budget.CALLS) || !gate.admits(http)) {
+        Reservation reservation = HttpAdmission.admit(http, CallPolicy.ADMINISTRATION);
+        if (reservation == null || !gate.admits(http)) {
             return;
         }
         RequestHead request = http.head();
@@ -204,7 +206,7 @@ public final class PageServer {
             assets.serve(http);
             return;
         }
-        Exchange exchange = new Exchange(http, loop::execute, () -> logins.of(request));
+        Exchange exchange = new Exchange(http, reservation, loop::execute, () -> logins.of(request));
         String name = request.method() + " " + path;
         Consumer<Exchange> route = routes.get(name);
         Startup startup = member.member().startup();

@@ -1,6 +1,5 @@
 package dev.akkad.page;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.member.Member;
@@ -8,6 +7,7 @@ import dev.akkad.member.WatchListener;
 import dev.akkad.member.WatchStream;
 import dev.akkad.mvcc.Event;
 import dev.akkad.mvcc.KeyRange;
+import dev.akkad.wire.pb.etcdserverpb.WatchResponse;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -20,7 +20,10 @@ final class PrefixWatch implements WatchListener {
 
     private final Exchange exchange;
     private final WatchStream watch;
-    private final List<Event> kept = new ArrayList<>();
+
+    /** As the line will show them, because an event would retain its value. */
+    private final List<ObjectNode> kept = new ArrayList<>();
+
     private long more;
     private int spent;
     private boolean isCreated;
@@ -48,8 +51,16 @@ final class PrefixWatch implements WatchListener {
             spent = 0;
         }
         int room = Math.min(EVENTS_A_SECOND - kept.size(), response.events().size());
-        response.events().subList(0, room).forEach(each -> kept.add(each.event()));
+        response.events().subList(0, room).forEach(each -> kept.add(json(each.event())));
         more += response.eventCount() - room;
+    }
+
+    private static ObjectNode json(Event event) {
+        return Json.object()
+                .put("key", Json.bytes(event.kv().key(), KEY_BYTES_MAX))
+                .put("revision", event.kv().modRevision())
+                .put("deleted", event.type() != Event.Type.PUT)
+                .put("size", event.kv().value().length());
     }
 
     @Override
@@ -68,12 +79,7 @@ final class PrefixWatch implements WatchListener {
             return;
         }
         ObjectNode line = Json.object().put("more", more);
-        ArrayNode events = line.putArray("events");
-        kept.forEach(event -> events.addObject()
-                .put("key", Json.bytes(event.kv().key(), KEY_BYTES_MAX))
-                .put("revision", event.kv().modRevision())
-                .put("deleted", event.type() != Event.Type.PUT)
-                .put("size", event.kv().value().length()));
+        line.putArray("events").addAll(kept);
         boolean isSent = exchange.line(line.toString());
         more = isSent ? 0 : more + kept.size();
         kept.clear();

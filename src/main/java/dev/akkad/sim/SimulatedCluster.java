@@ -96,7 +96,7 @@ public final class SimulatedCluster implements AutoCloseable {
         if (!member.isUp()) {
             return null;
         }
-        member.node().answers().bytesMax(ANSWER_BYTES_MAX);
+        member.node().heap().limitResponses(ANSWER_BYTES_MAX);
         return new Endpoint(member.name(), member.host(), member.node(), member.clock());
     }
 

@@ -8,7 +8,6 @@ import dev.akkad.mvcc.StoredKeyValues;
 import dev.akkad.wire.pb.etcdserverpb.RangeResponse;
 import dev.akkad.wire.pb.etcdserverpb.ResponseHeader;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
 
 /**
@@ -29,6 +28,7 @@ public final class RangeWriter {
     private boolean headerWritten;
     private boolean finished;
     private int next;
+    private int end;
 
     public RangeWriter(Origin origin, Response.Range range) {
         this(origin.header(range.revision()), range);
@@ -66,13 +66,13 @@ public final class RangeWriter {
     }
 
     /**
-     * The next piece, with {@code reserved} unused bytes in front for a frame's prefix.
+     * Chooses the next piece, and returns its length.
      *
-     * @param bytesMax length of the piece, exceeded only when a single key-value is longer
+     * @param bytesMax is exceeded only when a single key-value is longer
      */
-    public byte[] next(int reserved, int bytesMax) {
+    public int measureNext(int bytesMax) {
         int pieceSize = headerWritten ? 0 : headSize();
-        int end = next;
+        end = next;
         while (end < kvs.size()) {
             int kvSize = WireFields.messageSize(KVS, size(end));
             if (end > next && pieceSize + kvSize > bytesMax) {
@@ -81,22 +81,15 @@ public final class RangeWriter {
             pieceSize += kvSize;
             end++;
         }
-        boolean last = end == kvs.size() && missingKeys == 0;
-        byte[] piece = new byte[reserved + pieceSize + (last ? tailSize() : 0)];
-        CodedOutputStream out = CodedOutputStream.newInstance(piece, reserved, piece.length - reserved);
-        try {
-            write(out, end, last);
-        } catch (IOException e) {
-            throw new UncheckedIOException("an array has no I/O", e);
-        }
-        out.checkNoSpaceLeft();
-        headerWritten = true;
-        finished = last;
-        next = end;
-        return piece;
+        return pieceSize + (isLast() ? tailSize() : 0);
     }
 
-    private void write(CodedOutputStream out, int end, boolean last) throws IOException {
+    private boolean isLast() {
+        return end == kvs.size() && missingKeys == 0;
+    }
+
+    /** Writes the piece that was measured. */
+    public void writeNext(CodedOutputStream out) throws IOException {
         if (!headerWritten) {
             out.writeMessage(RangeResponse.HEADER_FIELD_NUMBER, header);
         }
@@ -104,7 +97,10 @@ public final class RangeWriter {
             WireFields.messageStart(out, KVS, size(i));
             write(out, i);
         }
-        if (last) {
+        headerWritten = true;
+        finished = isLast();
+        next = end;
+        if (finished) {
             WireFields.bool(out, RangeResponse.MORE_FIELD_NUMBER, range.more());
             WireFields.int64(out, RangeResponse.COUNT_FIELD_NUMBER, range.count());
         }

@@ -43,18 +43,11 @@ public final class Requests {
         }
     }
 
-    /** Parses a {@code TxnRequest}; null if it is nested deeper than allowed. */
-    public static @Nullable TxnRequest txn(byte[] message) throws InvalidProtocolBufferException {
+    /** Parses a {@code TxnRequest}, which may be nested more deeply than protobuf allows by default. */
+    public static TxnRequest txn(byte[] message) throws InvalidProtocolBufferException {
         try {
             return TxnRequest.parseFrom(Nesting.input(message));
         } catch (IOException malformed) {
-            try {
-                if (Nesting.isTooDeep(message)) {
-                    return null;
-                }
-            } catch (IOException alsoMalformed) {
-                malformed.addSuppressed(alsoMalformed);
-            }
             throw malformed instanceof InvalidProtocolBufferException known
                     ? known
                     : new InvalidProtocolBufferException(malformed);

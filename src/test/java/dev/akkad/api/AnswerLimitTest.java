@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import dev.akkad.Eventually;
 import dev.akkad.api.metrics.TextFormat;
 import dev.akkad.base.Bytes;
+import dev.akkad.heap.Budget;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
@@ -42,7 +43,7 @@ final class AnswerLimitTest {
     private final List<GrpcClient> sleepers = new ArrayList<>();
 
     AnswerLimitTest() {
-        fixture.member.answers().bytesMax(7 * MEBIBYTE);
+        fixture.member.heap().limitResponses(7 * MEBIBYTE);
         fixture.member.machine = AnswerLimitTest::answer;
     }
 
@@ -152,6 +153,6 @@ final class AnswerLimitTest {
     }
 
     private long held() {
-        return fixture.member.answers().heldBytes();
+        return fixture.member.heap().heldBytes(Budget.RESPONSES);
     }
 }

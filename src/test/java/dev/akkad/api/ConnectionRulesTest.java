@@ -13,7 +13,6 @@ import dev.akkad.base.Bytes;
 import dev.akkad.machine.request.Response;
 import dev.akkad.mvcc.KeyValue;
 import dev.akkad.wire.pb.etcdserverpb.PutRequest;
-import io.netty.buffer.ByteBufUtil;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
@@ -83,9 +82,9 @@ final class ConnectionRulesTest {
     }
 
     private static Buffer put() {
-        return Buffer.buffer(ByteBufUtil.getBytes(Frames.of(PutRequest.newBuilder()
+        return Buffer.buffer(Frames.encode(PutRequest.newBuilder()
                 .setKey(com.google.protobuf.ByteString.copyFromUtf8("k"))
-                .build())));
+                .build()));
     }
 
     private static String call(HttpClientRequest request, Buffer body) {

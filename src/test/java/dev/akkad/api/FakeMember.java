@@ -12,7 +12,6 @@ import dev.akkad.machine.request.Privilege;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
 import dev.akkad.machine.request.StandbyState;
-import dev.akkad.member.AnswerMemory;
 import dev.akkad.member.Diagnosis;
 import dev.akkad.member.Member;
 import dev.akkad.member.MemberStatus;
@@ -88,7 +87,6 @@ public final class FakeMember implements Member, AutoCloseable {
 
     private final MemberMeters meters = new MemberMeters();
     private final HeapPool heap;
-    private final AnswerMemory answers;
     private final ExecutorService thread = Executors.newSingleThreadExecutor();
 
     public FakeMember() {
@@ -97,7 +95,6 @@ public final class FakeMember implements Member, AutoCloseable {
 
     public FakeMember(HeapPlan plan) {
         this.heap = new HeapPool(plan);
-        this.answers = new AnswerMemory(heap);
     }
 
     public static Outcome done(Response response) {
@@ -283,11 +280,6 @@ public final class FakeMember implements Member, AutoCloseable {
     @Override
     public HeapPool heap() {
         return heap;
-    }
-
-    @Override
-    public AnswerMemory answers() {
-        return answers;
     }
 
     @Override

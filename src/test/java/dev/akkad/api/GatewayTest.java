@@ -12,6 +12,7 @@ import dev.akkad.api.http.JsonText;
 import dev.akkad.api.metrics.Metrics;
 import dev.akkad.api.metrics.ServerVersion;
 import dev.akkad.base.Bytes;
+import dev.akkad.heap.Budget;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
@@ -335,11 +336,11 @@ final class GatewayTest {
                 assertThat(sentBytes()).isLessThan(32e6);
             }
 
-            assertThat(fixture.member.answers().heldBytes()).isGreaterThan(300_000_000);
+            assertThat(fixture.member.heap().heldBytes(Budget.RESPONSES)).isGreaterThan(300_000_000);
 
             assertThat(http.drain()).isEqualTo(length(kv, 3_000));
             Eventually.holds(
-                    "nothing is held any more", () -> fixture.member.answers().heldBytes() == 0);
+                    "nothing is held any more", () -> fixture.member.heap().heldBytes(Budget.RESPONSES) == 0);
         }
     }
 
@@ -349,11 +350,10 @@ final class GatewayTest {
         answerWith(new Response.Range(42, Collections.nCopies(1_000, kv), false, 1_000));
         try (RawHttp http = new RawHttp(fixture.number(), 64 * 1024)) {
             http.post(RANGE, FOO).head();
-            assertThat(fixture.member.answers().heldBytes()).isGreaterThan(10_000_000);
+            assertThat(fixture.member.heap().heldBytes(Budget.RESPONSES)).isGreaterThan(10_000_000);
         }
 
-        Eventually.holds(
-                "the memory is free again", () -> fixture.member.answers().heldBytes() == 0);
+        Eventually.holds("the memory is free again", () -> fixture.member.heap().heldBytes(Budget.RESPONSES) == 0);
     }
 
     private static long length(KeyValue kv, int count) {

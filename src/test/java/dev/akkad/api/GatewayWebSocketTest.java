@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
 import dev.akkad.base.Bytes;
+import dev.akkad.heap.Budget;
 import dev.akkad.machine.request.Response;
 import dev.akkad.mvcc.KeyValue;
 import java.net.URI;
@@ -117,8 +118,7 @@ final class GatewayWebSocketTest {
 
         assertThat(next()).hasSizeGreaterThan(13_000_000).endsWith("],\"count\":\"100\"}");
         assertThat(next()).isEqualTo(CLOSED);
-        Eventually.holds(
-                "the memory is free again", () -> fixture.member.answers().heldBytes() == 0);
+        Eventually.holds("the memory is free again", () -> fixture.member.heap().heldBytes(Budget.RESPONSES) == 0);
     }
 
     @Test

@@ -9,6 +9,7 @@ import ch.qos.logback.core.read.ListAppender;
 import dev.akkad.Eventually;
 import dev.akkad.api.call.Frames;
 import dev.akkad.base.Bytes;
+import dev.akkad.heap.Budget;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Response;
 import dev.akkad.member.Reply;
@@ -118,7 +119,7 @@ final class HangUpTest {
         Future<HttpClientResponse> head = cancelled.response().map(HttpClientResponse::pause);
         PortFixture.await(cancelled.end(EMPTY));
         PortFixture.await(head);
-        assertThat(fixture.member.answers().heldBytes()).isGreaterThan(3_000_000);
+        assertThat(fixture.member.heap().heldBytes(Budget.RESPONSES)).isGreaterThan(3_000_000);
         PortFixture.await(cancelled.reset(CANCEL));
 
         fixture.member.machine = request -> FakeMember.done(range(100_000));
@@ -171,10 +172,10 @@ final class HangUpTest {
                 raw.send(WINDOW_UPDATE, 0, stream, wide);
                 raw.send(RawHttp2.DATA, 1, stream, EMPTY.getBytes());
             }
-            Eventually.holds("responses wait", () -> fixture.member.answers().heldBytes() > 9_000_000);
+            Eventually.holds("responses wait", () -> fixture.member.heap().heldBytes(Budget.RESPONSES) > 9_000_000);
         }
 
-        Eventually.holds("they are released", () -> fixture.member.answers().heldBytes() == 0);
+        Eventually.holds("they are released", () -> fixture.member.heap().heldBytes(Budget.RESPONSES) == 0);
         PortFixture.await(send(connect()));
         assertThat(log.list.stream().filter(event -> event.getLevel().isGreaterOrEqual(Level.WARN)))
                 .isEmpty();

@@ -3,8 +3,10 @@ package dev.akkad.api;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Eventually;
 import dev.akkad.RawHttp;
 import dev.akkad.api.call.ApiSettings;
+import dev.akkad.heap.Budget;
 import dev.akkad.machine.request.Response;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -303,6 +305,49 @@ final class HttpRulesTest {
             }
 
             assertThat(next(client, RawHttp2.GO_AWAY).number(4)).isEqualTo(ENHANCE_YOUR_CALM);
+        }
+    }
+
+    @Test
+    void streamsThatAreCancelledAfterTheirAnswersAreNoFlood() {
+        try (RawHttp2 client = new RawHttp2(fixture.number())) {
+            for (int stream = 1; stream < 6 * RESETS_MAX; stream += 2) {
+                client.call(stream, "/etcdserverpb.Lease/LeaseKeepAlive");
+                client.send(RawHttp2.DATA, 0, stream, new byte[] {0, 0, 0, 0, 2, 8, 1});
+
+                assertThat(next(client, RawHttp2.DATA).stream()).isEqualTo(stream);
+
+                client.send(RawHttp2.RESET, 0, stream, new byte[] {0, 0, 0, 8});
+            }
+        }
+    }
+
+    /** Opens a websocket for keep-alives, and sends this text, padded with blanks, in one frame of a mebibyte. */
+    private Socket sendLongFrame(String text) throws IOException {
+        Socket socket = send(HANDSHAKE.replace("/v3/watch", "/v3/lease/keepalive"));
+        readThrough(socket, "\r\n\r\n");
+        return send(
+                socket, "\u0081\u00ff\0\0\0\0\0\u0010\0\0" + NO_MASK + text + " ".repeat((1 << 20) - text.length()));
+    }
+
+    @Test
+    void theRestOfAFrameIsCountedWhileItsStreamIsPaused() throws IOException {
+        fixture.member.keepsRenewals = true;
+
+        Socket socket = sendLongFrame("{\"ID\":1}".repeat(300));
+
+        Eventually.holds("it is counted", () -> fixture.member.heap().heldBytes(Budget.CALLS) > 1_000_000);
+        socket.close();
+    }
+
+    @Test
+    void anIdleWebSocketHoldsNothingOfItsLastFrame() throws IOException {
+        try (Socket socket = sendLongFrame("{\"ID\":1}")) {
+            readThrough(socket, "TTL");
+            send(socket, "\u0081\u00fe\u00ff\u00ff" + NO_MASK + " ".repeat(0xffff) + "\u0089\u0081" + NO_MASK + "!");
+            readThrough(socket, "!");
+
+            Eventually.holds("it is released", () -> fixture.member.heap().heldBytes(Budget.ARRIVING) == 0);
         }
     }
 

@@ -15,7 +15,6 @@ import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Privilege;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
-import dev.akkad.member.AnswerMemory;
 import dev.akkad.member.Diagnosis;
 import dev.akkad.member.Member;
 import dev.akkad.member.MemberStatus;
@@ -61,7 +60,6 @@ public final class MachineMember implements Member, AutoCloseable {
     public final Machine machine = Machine.open(new MemoryStore(), MachineSettings.DEFAULT);
     private final List<Bytes> log = new ArrayList<>();
     private final HeapPool heap = new HeapPool(HeapPlan.UNLIMITED);
-    private final AnswerMemory answers = new AnswerMemory(heap);
     private final ExecutorService thread = Executors.newSingleThreadExecutor();
     private long leaseIds = FIRST_LEASE_ID;
 
@@ -156,11 +154,6 @@ public final class MachineMember implements Member, AutoCloseable {
     @Override
     public HeapPool heap() {
         return heap;
-    }
-
-    @Override
-    public AnswerMemory answers() {
-        return answers;
     }
 
     @Override

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import dev.akkad.base.SizeLimits;
 import dev.akkad.wire.pb.etcdserverpb.DeleteRangeRequest;
 import dev.akkad.wire.pb.etcdserverpb.PutRequest;
 import dev.akkad.wire.pb.etcdserverpb.PutResponse;
@@ -78,10 +79,12 @@ final class ExtremeLoads {
 
     /** Puts one key and reads 8 MB 127 times. etcd gets the put alone: it would build an answer of a gigabyte. */
     void writeThatReadsMuch() {
-        for (int i = 0; i < 8; i++) {
-            pair.done("KV/Put", put(i, MEGABYTE));
+        // Longer values would be shared, and the answer would fit.
+        int values = 8 * MEGABYTE / SizeLimits.COPIED_VALUE_BYTES_MAX;
+        for (int i = 0; i < values; i++) {
+            pair.done("KV/Put", put(i, SizeLimits.COPIED_VALUE_BYTES_MAX - HEADER_BYTES));
         }
-        TxnRequest.Builder txn = txn(put(8, 1));
+        TxnRequest.Builder txn = txn(put(values, 1));
         given(ask(pair.etcd(), RawCall.of("KV/Txn", txn)));
         while (txn.getSuccessCount() < OPS_MAX) {
             txn.addSuccess(RequestOp.newBuilder().setRequestRange(readAll()));
@@ -133,6 +136,13 @@ final class ExtremeLoads {
 
     /** {@code del --prefix --prev-kv} of what {@link #manyLargePuts} left. etcd is not asked for the values. */
     void deleteThatReadsMuch() {
+        // With these the values exceed the two fifths of the heap that responses may take, even if some puts timed out.
+        for (int i = 0;
+                pair.done("KV/Range", readAll().setCountOnly(true)) instanceof RangeResponse all
+                        && all.getCount() < 220;
+                i++) {
+            pair.done("KV/Put", put(CLIENTS + 1 + i, MEGABYTE));
+        }
         assertThat(ask(pair.akkad(), RawCall.of("KV/DeleteRange", deleteAll().setPrevKv(true))))
                 .isEqualTo(DONE_WITHOUT_ANSWER);
         given(ask(pair.etcd(), RawCall.of("KV/DeleteRange", deleteAll())));

@@ -2,7 +2,7 @@ package dev.akkad.heap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.akkad.heap.Holding.Reason;
+import dev.akkad.heap.Reservation.Reason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -53,14 +53,14 @@ final class ReclaimerTest {
             assertThat(i).isLessThan(100);
         }
 
-        assertThat(TestCall.on(other).holding.take(budget, 4 * MIB)).isTrue();
+        assertThat(TestCall.on(other).reservation.take(budget, 4 * MIB)).isTrue();
     }
 
     @Test
     void theHeadroomIsUsedBeforeAnyoneIsInterrupted() {
         TestCall.fill(leak, Budget.WATCHES, STREAM);
 
-        assertThat(TestCall.on(other).holding.take(Budget.WATCHES, STREAM)).isTrue();
+        assertThat(TestCall.on(other).reservation.take(Budget.WATCHES, STREAM)).isTrue();
 
         assertThat(pool.reclaims(Budget.WATCHES)).isZero();
     }
@@ -69,7 +69,7 @@ final class ReclaimerTest {
     void aCrowdOfEqualClientsDisplacesNobody() {
         int admitted = 0;
         for (int i = 0; i < 5000; i++) {
-            admitted += TestCall.on(pool.connect("c" + i, ":1")).holding.take(Budget.WATCHES, 2 * STREAM) ? 1 : 0;
+            admitted += TestCall.on(pool.connect("c" + i, ":1")).reservation.take(Budget.WATCHES, 2 * STREAM) ? 1 : 0;
         }
 
         assertThat(pool.reclaims(Budget.WATCHES)).isZero();
@@ -82,11 +82,13 @@ final class ReclaimerTest {
         TestCall older = download(leak);
         pass(2, slow);
         TestCall newer = download(leak);
-        assertThat(TestCall.on(other).holding.take(Budget.RESPONSES, 6 * MIB)).isFalse();
+        assertThat(TestCall.on(other).reservation.take(Budget.RESPONSES, 6 * MIB))
+                .isFalse();
 
-        pass(Holding.STALL_SECONDS + 1, slow);
+        pass(Reservation.STALL_SECONDS + 1, slow);
 
-        assertThat(TestCall.on(other).holding.take(Budget.RESPONSES, 6 * MIB)).isTrue();
+        assertThat(TestCall.on(other).reservation.take(Budget.RESPONSES, 6 * MIB))
+                .isTrue();
         assertThat(older.reclaimed).isEqualTo(Reason.STALLED);
         assertThat(List.of(slow, newer)).allMatch(call -> call.reclaimed == null);
     }
@@ -95,8 +97,8 @@ final class ReclaimerTest {
     void aLeakDoesNotGrowAtTheCostOfAClientThatHasOnlyPaused() {
         TestCall paused = TestCall.on(other);
         paused.progress = 0;
-        paused.holding.add(Budget.WATCHES, MIB);
-        IntStream.range(0, Holding.STALL_SECONDS_MAX).forEach(second -> other.onSecond());
+        paused.reservation.add(Budget.WATCHES, MIB);
+        IntStream.range(0, Reservation.STALL_SECONDS_MAX).forEach(second -> other.onSecond());
 
         TestCall.fill(leak, Budget.WATCHES, STREAM);
         assertThat(paused.reclaimed).isNull();
@@ -110,20 +112,22 @@ final class ReclaimerTest {
     @Test
     void aClientThatReadsAgainIsNoLongerStalled() {
         List<TestCall> downloads = List.of(download(leak), download(leak), download(leak));
-        pass(Holding.STALL_SECONDS + 1);
+        pass(Reservation.STALL_SECONDS + 1);
 
         pass(1, downloads.toArray(TestCall[]::new));
 
-        assertThat(TestCall.on(other).holding.take(Budget.RESPONSES, 6 * MIB)).isFalse();
+        assertThat(TestCall.on(other).reservation.take(Budget.RESPONSES, 6 * MIB))
+                .isFalse();
         assertThat(downloads).allMatch(call -> call.reclaimed == null);
     }
 
     @Test
     void nothingIsReclaimedForARequestThatCanNeverFit() {
         TestCall stalled = download(leak);
-        pass(Holding.STALL_SECONDS + 1);
+        pass(Reservation.STALL_SECONDS + 1);
 
-        assertThat(TestCall.on(other).holding.take(Budget.RESPONSES, 40 * MIB)).isFalse();
+        assertThat(TestCall.on(other).reservation.take(Budget.RESPONSES, 40 * MIB))
+                .isFalse();
 
         assertThat(stalled.reclaimed).isNull();
     }
@@ -142,7 +146,7 @@ final class ReclaimerTest {
     @Test
     void whenTheDataGrowTheClientThatHoldsMostGivesWay() {
         TestCall small = TestCall.on(other);
-        small.holding.add(Budget.WATCHES, STREAM);
+        small.reservation.add(Budget.WATCHES, STREAM);
         TestCall.fill(leak, Budget.WATCHES, STREAM);
         TestCall.fill(leak, Budget.KEEP_ALIVES, STREAM);
         pool.reclaimExcess();
@@ -162,7 +166,7 @@ final class ReclaimerTest {
         for (int i = 0; i < 4; i++) {
             downloads.add(TestCall.on(leak));
             downloads.get(i).isInterruptible = false;
-            downloads.get(i).holding.add(Budget.SNAPSHOTS, (12 - i) * MIB);
+            downloads.get(i).reservation.add(Budget.SNAPSHOTS, (12 - i) * MIB);
         }
 
         pool.reclaimExcess();
@@ -175,10 +179,10 @@ final class ReclaimerTest {
     void aDownloadThatPinsLittleOutlastsTheSmallClientsThatFillThePool() {
         TestCall backup = TestCall.on(leak);
         backup.isInterruptible = false;
-        backup.holding.add(Budget.SNAPSHOTS, 2 * MIB);
+        backup.reservation.add(Budget.SNAPSHOTS, 2 * MIB);
         for (int i = 0; i < 40; i++) {
             TestCall.on(pool.connect("10.0.1." + i, "10.0.1." + i + ":1"))
-                    .holding
+                    .reservation
                     .add(Budget.WAITERS, MIB);
         }
 
@@ -194,16 +198,16 @@ final class ReclaimerTest {
         TestCall.fill(leak, Budget.WATCHES, STREAM);
 
         leak.close();
-        call.holding.add(Budget.RESPONSES, -MIB);
+        call.reservation.add(Budget.RESPONSES, -MIB);
 
-        assertThat(TestCall.on(leak).holding.take(Budget.CALLS, 1)).isFalse();
+        assertThat(TestCall.on(leak).reservation.take(Budget.CALLS, 1)).isFalse();
         assertThat(Budget.ALL).allMatch(budget -> pool.heldBytes(budget) == 0);
-        assertThat(leak.holdingCount()).isZero();
+        assertThat(leak.reservationCount()).isZero();
     }
 
     @Test
     void aFullBudgetIsNamedWithItsHolder() {
-        TestCall.on(other).holding.add(Budget.WATCHES, MIB);
+        TestCall.on(other).reservation.add(Budget.WATCHES, MIB);
         assertThat(pool.fullBudget()).isEmpty();
 
         TestCall.fill(leak, Budget.WATCHES, STREAM);
@@ -218,7 +222,7 @@ final class ReclaimerTest {
         TestCall call = TestCall.on(connection);
         call.isInterruptible = false;
         call.progress = 0;
-        assertThat(call.holding.take(Budget.RESPONSES, 6 * MIB)).isTrue();
+        assertThat(call.reservation.take(Budget.RESPONSES, 6 * MIB)).isTrue();
         return call;
     }
 

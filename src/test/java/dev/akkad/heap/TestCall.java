@@ -2,16 +2,17 @@ package dev.akkad.heap;
 
 import org.jspecify.annotations.Nullable;
 
-/** The owner of a holding, which does what a test says and remembers why it was reclaimed. */
-public final class TestCall implements Holding.Owner {
-    public final Holding holding;
+/** The owner of a reservation, which does what a test says and remembers why it was reclaimed. */
+public final class TestCall implements Reservation.Owner {
+    public final Reservation reservation;
 
+    public boolean sharesValues;
     long progress = NOT_WAITING;
     boolean isInterruptible = true;
-    Holding.@Nullable Reason reclaimed;
+    Reservation.@Nullable Reason reclaimed;
 
     private TestCall(Holder connection) {
-        this.holding = connection.hold(this);
+        this.reservation = connection.hold(this);
     }
 
     public static TestCall on(Holder connection) {
@@ -22,8 +23,8 @@ public final class TestCall implements Holding.Owner {
     public static int fill(Holder connection, Budget budget, long bytes) {
         for (int opened = 0; ; opened++) {
             TestCall call = on(connection);
-            if (!call.holding.take(budget, bytes)) {
-                call.holding.close();
+            if (!call.reservation.take(budget, bytes)) {
+                call.reservation.close();
                 return opened;
             }
         }
@@ -35,12 +36,17 @@ public final class TestCall implements Holding.Owner {
     }
 
     @Override
+    public boolean sharesValues() {
+        return sharesValues;
+    }
+
+    @Override
     public boolean isInterruptible() {
         return isInterruptible;
     }
 
     @Override
-    public void onReclaimed(Budget largest, Holding.Reason reason) {
+    public void onReclaimed(Budget largest, Reservation.Reason reason) {
         reclaimed = reason;
     }
 }

@@ -14,8 +14,8 @@ final class WatchMemoryTest {
     private final Holder connection = pool.connect("client", "client:1");
     private final TestCall smallCall = TestCall.on(connection);
     private final TestCall largeCall = TestCall.on(connection);
-    private final WatchMemory.Share small = memory.of(smallCall.holding);
-    private final WatchMemory.Share large = memory.of(largeCall.holding);
+    private final WatchMemory.Share small = memory.of(smallCall.reservation);
+    private final WatchMemory.Share large = memory.of(largeCall.reservation);
 
     @Test
     void watchesAreRefusedAndTheLargestStreamGivesWayToTheData() {
@@ -60,16 +60,17 @@ final class WatchMemoryTest {
     @Test
     void onlyAStreamThatHoldsMuchIsStoppedAndClosingItFreesAll() {
         large.addEvents(13 << 20);
-        assertThat(large.takeFrame(80 << 20)).as("one is always admitted").isTrue();
+        assertThat(large.hasRoomForFrames()).as("one is always admitted").isTrue();
+        largeCall.reservation.add(Budget.WATCH_RESPONSES, 80 << 20);
 
         assertThat(List.of(large.isFull(), large.blocksOthers())).containsOnly(true);
-        assertThat(List.of(small.isFull(), small.takeFrame(1), small.blocksOthers(), memory.hasRoomForHistory()))
+        assertThat(List.of(small.isFull(), small.hasRoomForFrames(), small.blocksOthers(), memory.hasRoomForHistory()))
                 .containsOnly(false);
 
         large.close();
         large.addEvents(-(13 << 20)); // its session ends later
         assertThat(pool.heldBytes(Budget.EVENTS)).isZero();
-        largeCall.holding.close();
+        largeCall.reservation.close();
         assertThat(memory.heldBytes()).isZero();
     }
 }

@@ -1,7 +1,9 @@
 package dev.akkad.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
+import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.request.Request;
@@ -97,18 +99,25 @@ final class ResponsesTest {
         RangeWriter writer = new RangeWriter(ORIGIN, range);
         ByteArrayOutputStream pieces = new ByteArrayOutputStream();
         while (!writer.isFinished()) {
-            byte[] piece = writer.next(2, bytesMax);
-            pieces.write(piece, 2, piece.length - 2);
+            pieces.writeBytes(next(writer, bytesMax));
         }
         assertThat(pieces.size()).isEqualTo((int) writer.size());
         return pieces.toByteArray();
+    }
+
+    private static byte[] next(RangeWriter writer, int bytesMax) {
+        byte[] piece = new byte[writer.measureNext(bytesMax)];
+        CodedOutputStream out = CodedOutputStream.newInstance(piece);
+        assertThatCode(() -> writer.writeNext(out)).doesNotThrowAnyException();
+        out.checkNoSpaceLeft();
+        return piece;
     }
 
     @Test
     void anEmptyRangeIsOnePiece() throws InvalidProtocolBufferException {
         RangeWriter writer = new RangeWriter(ORIGIN, new Response.Range(1, List.of(), false, 0));
 
-        RangeResponse response = RangeResponse.parseFrom(writer.next(0, 10));
+        RangeResponse response = RangeResponse.parseFrom(next(writer, 10));
 
         assertThat(writer.isFinished()).isTrue();
         assertThat(response)

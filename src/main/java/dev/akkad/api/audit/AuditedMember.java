@@ -1,7 +1,7 @@
 package dev.akkad.api.audit;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.heap.Holding;
+import dev.akkad.heap.Reservation;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.MemberChange;
@@ -163,7 +163,7 @@ public final class AuditedMember implements MemberAccess {
             }
 
             @Override
-            public Holding memory() {
+            public Reservation memory() {
                 return listener.memory();
             }
 

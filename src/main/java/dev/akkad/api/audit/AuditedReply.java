@@ -1,5 +1,6 @@
 package dev.akkad.api.audit;
 
+import dev.akkad.heap.Reservation;
 import dev.akkad.machine.Applied;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
@@ -45,6 +46,11 @@ final class AuditedReply implements Reply<Outcome> {
     @Override
     public boolean isWanted() {
         return reply.isWanted();
+    }
+
+    @Override
+    public @Nullable Reservation reservation() {
+        return reply.reservation();
     }
 
     @Override

@@ -1,13 +1,10 @@
 package dev.akkad.api.call;
 
 import dev.akkad.heap.Budget;
-import dev.akkad.heap.HeapPool;
-import dev.akkad.heap.Holding;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.GrpcError;
 import dev.akkad.wire.GrpcErrors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What the client port does with a method besides running it. Each method must name one, and no switch has a default.
@@ -58,17 +55,9 @@ public enum CallPolicy {
         };
     }
 
-    /**
-     * Takes a call's first bytes, and returns from which budget, or null if there is no room. Only its message will
-     * tell whether a transaction releases a lock, so it may borrow from the deletes while most of their minimum is
-     * free.
-     */
-    public @Nullable Budget admit(HeapPool heap, Holding call, long bytes) {
-        if (call.take(budget(), bytes)) {
-            return budget();
-        }
-        boolean mayBorrow = this == TXN && heap.isMostlyFree(Budget.DELETES);
-        return mayBorrow && call.take(Budget.DELETES, bytes) ? Budget.DELETES : null;
+    /** The part of the heap in which its responses count once they are encoded. */
+    Budget unsentBudget() {
+        return this == WATCH ? Budget.WATCH_RESPONSES : Budget.RESPONSES;
     }
 
     /** Whether its calls last for as long as their client likes. */
@@ -76,7 +65,7 @@ public enum CallPolicy {
         return this == WATCH || this == KEEP_ALIVE || budget() == Budget.WAITERS;
     }
 
-    /** Whether only the member keeps its request, and counts it until the response. */
+    /** Whether only the member keeps its request, and only once. */
     boolean isKeptByMemberOnly() {
         return this == PUT || this == DELETE || this == TXN;
     }

@@ -1,44 +1,56 @@
 package dev.akkad.api.call;
 
-import dev.akkad.heap.Budget;
+import dev.akkad.heap.Reservation;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Response;
-import dev.akkad.member.AnswerMemory;
 import dev.akkad.member.Reply;
+import dev.akkad.member.ResponseBudget;
 import dev.akkad.wire.GrpcErrors;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Passes the member's outcome to a call's event loop, and accounts for its memory. An error ends the call. */
-final class CallReply<T> implements Reply<Outcome> {
+/** Charges the member's outcome to a call, and passes it to the call's event loop. */
+final class CallReply implements Reply<Outcome> {
     private static final Logger LOG = LoggerFactory.getLogger(CallReply.class);
 
-    enum Kind {
-        MESSAGE,
-        /** A large one may be rejected, and holds its memory until the client has read it. */
-        RANGE,
-        /** The same, but never rejected: its reader has cut it to the memory that was left. */
-        PAGE
-    }
-
     private final GrpcCall call;
-    private final BiConsumer<GrpcCall, T> onDone;
-    private final Class<T> type;
-    private final Kind kind;
+    private final Consumer<Outcome> then;
+    private final boolean isRefusable;
+    private final boolean outlastsCall;
     private long readNanos;
 
-    CallReply(GrpcCall call, BiConsumer<GrpcCall, T> onDone, Class<T> type, Kind kind) {
+    /**
+     * @param isRefusable whether the request has no effect, so that its response may be dropped for lack of memory
+     * @param outlastsCall whether the outcome is wanted even if the call has ended
+     */
+    CallReply(GrpcCall call, Consumer<Outcome> then, boolean isRefusable, boolean outlastsCall) {
         this.call = call;
-        this.onDone = onDone;
-        this.type = type;
-        this.kind = kind;
+        this.then = then;
+        this.isRefusable = isRefusable;
+        this.outlastsCall = outlastsCall;
+    }
+
+    static CallReply endingOnRefusal(GrpcCall call, Consumer<Response> onDone, boolean isRefusable) {
+        Consumer<Outcome> then = outcome -> {
+            if (outcome instanceof Outcome.Refused refused) {
+                call.refuse(refused.error());
+            } else {
+                onDone.accept(((Outcome.Done) outcome).response());
+            }
+        };
+        return new CallReply(call, then, isRefusable, false);
     }
 
     @Override
     public boolean isWanted() {
-        return !call.isEnded();
+        return outlastsCall || !call.isEnded();
+    }
+
+    @Override
+    public Reservation reservation() {
+        return call.reservation();
     }
 
     @Override
@@ -58,51 +70,38 @@ final class CallReply<T> implements Reply<Outcome> {
 
     @Override
     public void complete(Outcome outcome) {
-        call.onAnswered();
-        Inbox inbox = call.loop().inbox();
-        long bytes = kind != Kind.MESSAGE
-                        && outcome instanceof Outcome.Done done
-                        && done.response() instanceof Response.Range range
-                ? AnswerMemory.bytes(range)
-                : AnswerMemory.bytes(outcome);
-        if (bytes <= AnswerMemory.SMALL_BYTES) {
-            inbox.execute(() -> onOutcome(outcome));
-        } else if (kind == Kind.MESSAGE) {
-            // Already in memory, so it cannot be rejected; account for it until it is encoded.
-            call.holding().add(Budget.RESPONSES, bytes);
-            inbox.execute(() -> onLargeOutcome(outcome, bytes));
-        } else if (kind == Kind.PAGE) {
-            call.holding().add(Budget.RESPONSES, bytes);
-            inbox.execute(() -> onOutcome(outcome));
-        } else if (call.loop().member().answers().take(call.holding(), bytes)) {
-            inbox.execute(() -> onOutcome(outcome));
-        } else {
-            inbox.execute(() -> onOutcome(new Outcome.Refused(EtcdError.ANSWERS_TOO_LARGE)));
-        }
-    }
-
-    private void onLargeOutcome(Outcome outcome, long bytes) {
-        try {
-            onOutcome(outcome);
-        } finally {
-            call.holding().add(Budget.RESPONSES, -bytes);
-        }
-    }
-
-    private void onOutcome(Outcome outcome) {
-        CallRecord record = call.record();
-        record.onOutcome(outcome, readNanos);
-        if (call.isEnded()) {
-            record.account(); // lists that time out are the ones that an operator looks for
-        } else if (outcome instanceof Outcome.Refused refused) {
-            call.refuse(refused.error());
-        } else if (outcome instanceof Outcome.Done done) {
-            try {
-                onDone.accept(call, type.cast(done.response()));
-            } catch (RuntimeException broken) {
-                LOG.error("cannot build the response to {}/{}", record.service(), record.method(), broken);
-                call.fail(GrpcErrors.internal(String.valueOf(broken.getMessage())));
+        ResponseBudget charged = outcome instanceof Outcome.Done done
+                ? ResponseBudget.charge(done.response(), reservation(), isRefusable && !isChange(done.response()))
+                : null;
+        boolean isRefused = outcome instanceof Outcome.Done && charged == null;
+        Outcome passed = isRefused ? new Outcome.Refused(EtcdError.ANSWERS_TOO_LARGE) : outcome;
+        call.loop().inbox().execute(() -> {
+            pass(passed);
+            if (charged != null) {
+                call.afterSending(charged::giveBack);
             }
+        });
+    }
+
+    /** The administration's other changes have short responses. */
+    private static boolean isChange(Response response) {
+        return response instanceof Response.Members;
+    }
+
+    private void pass(Outcome outcome) {
+        CallRecord record = call.record();
+        if (!outlastsCall) {
+            record.onOutcome(outcome, readNanos);
+        }
+        if (!isWanted()) {
+            record.account(); // lists that time out are the ones that an operator looks for
+            return;
+        }
+        try {
+            then.accept(outcome);
+        } catch (RuntimeException broken) {
+            LOG.error("cannot build the response to {}/{}", record.service(), record.method(), broken);
+            call.fail(GrpcErrors.internal(String.valueOf(broken.getMessage())));
         }
     }
 }

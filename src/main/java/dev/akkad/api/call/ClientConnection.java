@@ -2,7 +2,7 @@ package dev.akkad.api.call;
 
 import dev.akkad.heap.Budget;
 import dev.akkad.heap.Holder;
-import dev.akkad.heap.Holding;
+import dev.akkad.heap.Reservation;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.net.http.Connections;
 import io.netty.buffer.ByteBufUtil;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * A client's connection as the heap's pool sees it. One that carries no call counts as stalled, so it is closed when
  * its memory is needed, and its client connects again with its next call. On its event loop.
  */
-public final class ClientConnection implements Holding.Owner {
+public final class ClientConnection implements Reservation.Owner {
     private static final AttributeKey<ClientConnection> KEY = AttributeKey.valueOf(ClientConnection.class, "own");
 
     /** A channel with its handlers and its codec, whose tables of headers grow with use. */
@@ -27,12 +27,16 @@ public final class ClientConnection implements Holding.Owner {
     /** With BoringSSL, whose own buffers are outside the heap, and a client certificate. */
     private static final int TLS_BYTES = 16 << 10;
 
+    /** A call whose response waits for the socket behind so many bytes stays open, and counts that itself. */
+    public static final int ENDED_CALLS_BYTES_MAX = 256 << 10;
+
     private final ClientConnections all;
     private final Channel channel;
     private volatile Holder holder;
     private Remote remote;
-    private Holding own;
+    private Reservation own;
     private long bytes = PLAIN_BYTES;
+    private long unsentBytes;
     private long calls;
     private long callsBefore;
 
@@ -102,7 +106,23 @@ public final class ClientConnection implements Holding.Owner {
         return hasRoom;
     }
 
+    /** Counts what waits for the socket although its calls have ended. Returns false if there is no room for more. */
+    public boolean countUnsent() {
+        long unsent = channel.isWritable()
+                ? channel.config().getWriteBufferHighWaterMark() - channel.bytesBeforeUnwritable()
+                : channel.config().getWriteBufferLowWaterMark() + channel.bytesBeforeWritable();
+        long counted = Math.max(0, Math.min(unsent, ENDED_CALLS_BYTES_MAX));
+        if (counted != unsentBytes) {
+            unsentBytes = counted;
+            own.set(Budget.RESPONSES, counted);
+        }
+        return counted == 0 || own.hasRoom(Budget.RESPONSES, 0);
+    }
+
     void onSecond() {
+        if (unsentBytes > 0) {
+            var unused = countUnsent();
+        }
         wasCalled = calls != callsBefore || hasCalls();
         callsBefore = calls;
         holder.onSecond();
@@ -112,7 +132,7 @@ public final class ClientConnection implements Holding.Owner {
         holder.close();
     }
 
-    public Holding hold(Holding.Owner owner) {
+    public Reservation hold(Reservation.Owner owner) {
         return holder.hold(owner);
     }
 
@@ -128,7 +148,7 @@ public final class ClientConnection implements Holding.Owner {
         all.log.onRefused(remote.address(), budget);
     }
 
-    void logEnded(String what, Budget largest, Holding.Reason reason) {
+    void logEnded(String what, Budget largest, Reservation.Reason reason) {
         all.log.onEnded(remote.address(), what, largest, reason);
     }
 
@@ -143,13 +163,13 @@ public final class ClientConnection implements Holding.Owner {
     }
 
     private boolean hasCalls() {
-        return holder.holdingCount() > 1;
+        return holder.reservationCount() > 1;
     }
 
     @Override
-    public void onReclaimed(Budget largest, Holding.Reason reason) {
+    public void onReclaimed(Budget largest, Reservation.Reason reason) {
         channel.eventLoop().execute(() -> {
-            if (holder.holdingCount() == 0) {
+            if (holder.reservationCount() == 0) {
                 logEnded("connection", largest, reason);
                 goAway();
             } else if (own.isClosed()) { // a call has begun since the decision

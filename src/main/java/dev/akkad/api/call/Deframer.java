@@ -4,6 +4,7 @@ import dev.akkad.wire.GrpcError;
 import dev.akkad.wire.GrpcErrors;
 import io.netty.buffer.ByteBuf;
 import java.io.ByteArrayInputStream;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.zip.GZIPInputStream;
@@ -125,21 +126,26 @@ public final class Deframer {
             fail(GrpcErrors.unknownEncoding(encoding));
             return;
         }
-        byte[] message;
-        boolean isTooLarge;
         try (GZIPInputStream in = new Gunzip(compressed)) {
-            message = in.readNBytes(bytesMax);
-            isTooLarge = message.length == bytesMax && in.read() >= 0;
+            // It is inflated twice, so that its length is known and paid for before memory is taken.
+            long length = in.skip(bytesMax) + (in.read() < 0 ? 0 : 1);
+            if (length > bytesMax) {
+                fail(GrpcErrors.decompressedTooLarge(bytesMax));
+            } else if (sink.hasRoomFor((int) Math.min(Integer.MAX_VALUE, length + compressed.length))) {
+                sink.onMessage(inflate(compressed, (int) length));
+            } else {
+                failed = true;
+            }
         } catch (IOException e) {
             fail(GrpcErrors.internal("grpc: failed to decompress the received message: " + e.getMessage()));
-            return;
         }
-        if (isTooLarge) {
-            fail(GrpcErrors.decompressedTooLarge(bytesMax));
-        } else if (sink.hasRoomFor(message.length)) {
-            sink.onMessage(message);
-        } else {
-            failed = true;
+    }
+
+    private static byte[] inflate(byte[] compressed, int length) throws IOException {
+        try (DataInputStream in = new DataInputStream(new Gunzip(compressed))) {
+            byte[] message = new byte[length];
+            in.readFully(message);
+            return message;
         }
     }
 

@@ -26,18 +26,6 @@ public final class Drain {
         completeIfIdle();
     }
 
-    /** Makes the drain wait until the returned task runs, which may run more than once. */
-    public Runnable hold() {
-        onCallStarted();
-        boolean[] isHeld = {true};
-        return () -> {
-            if (isHeld[0]) {
-                isHeld[0] = false;
-                onCallEnded();
-            }
-        };
-    }
-
     public void onConnected(GracefulClose connection) {
         awaitingGoAway.add(connection);
     }

@@ -2,8 +2,6 @@ package dev.akkad.api.call;
 
 import dev.akkad.mvcc.KeyValue;
 import dev.akkad.wire.RangeWriter;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import java.util.List;
 
 /** A range response as one gRPC message, whose length is sent first. */
@@ -16,11 +14,12 @@ final class FramedRange implements RangeSender.Pieces {
     }
 
     /** The first piece, which has the prefix. */
-    byte[] first() {
-        byte[] first = writer.next(Frames.PREFIX_BYTES, RangeSender.PIECE_BYTES_MAX);
-        Frames.prefix(first, (int) writer.size());
+    Piece first() {
+        return next(Frames.prefixOf((int) writer.size()));
+    }
 
-        return first;
+    private Piece next(byte[] prefix) {
+        return Piece.of(prefix, writer.measureNext(RangeSender.PIECE_BYTES_MAX), writer::writeNext);
     }
 
     @Override
@@ -39,7 +38,7 @@ final class FramedRange implements RangeSender.Pieces {
     }
 
     @Override
-    public ByteBuf next() {
-        return Unpooled.wrappedBuffer(writer.next(0, RangeSender.PIECE_BYTES_MAX));
+    public Piece next() {
+        return next(new byte[0]);
     }
 }

@@ -4,8 +4,6 @@ import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
@@ -14,10 +12,6 @@ public final class Frames {
     public static final int PREFIX_BYTES = 5;
 
     private Frames() {}
-
-    public static ByteBuf of(MessageLite message) {
-        return Unpooled.wrappedBuffer(encode(message));
-    }
 
     public static byte[] encode(MessageLite message) {
         int size = message.getSerializedSize();
@@ -44,6 +38,12 @@ public final class Frames {
         byte[] frame = new byte[PREFIX_BYTES + size];
         prefix(frame, size);
         return frame;
+    }
+
+    static byte[] prefixOf(int size) {
+        byte[] prefix = new byte[PREFIX_BYTES];
+        prefix(prefix, size);
+        return prefix;
     }
 
     static void prefix(byte[] frame, int size) {

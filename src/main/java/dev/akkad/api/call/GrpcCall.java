@@ -8,20 +8,20 @@ import dev.akkad.api.audit.AuditedMember;
 import dev.akkad.api.limit.ClientLimits;
 import dev.akkad.api.limit.Demand;
 import dev.akkad.base.Bytes;
-import dev.akkad.heap.Budget;
-import dev.akkad.heap.Holding;
+import dev.akkad.heap.Reservation;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
-import dev.akkad.member.AnswerMemory;
 import dev.akkad.member.MemberAccess;
 import dev.akkad.member.Reply;
+import dev.akkad.member.ResponseBudget;
 import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.GrpcError;
 import dev.akkad.wire.GrpcErrors;
 import dev.akkad.wire.Origin;
-import io.netty.buffer.ByteBuf;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -35,16 +35,15 @@ import org.jspecify.annotations.Nullable;
 public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
     private static final GrpcError CANCELLED = new GrpcError(GrpcCode.CANCELLED, "context canceled");
     private static final long NO_TIMER = -1;
-    private static final long PROMOTION_MILLIS_MAX = 500;
 
     private final Loop loop;
     private final GrpcMethod method;
     private final Transport transport;
     private final CallRecord record;
-    private final CallMemory memory;
+    private final Admission admission;
     private @Nullable GrpcStream stream;
     private byte @Nullable [] message;
-    private @Nullable Runnable onEnd;
+    private final List<Runnable> onEnd = new ArrayList<>(0);
     private @Nullable MemberAccess authorized;
     private @Nullable AuditedMember audited;
     private @Nullable LimitedCall limited;
@@ -55,11 +54,13 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
     /** When a response that is sent in pieces was ready; 0 = at the end of the call. */
     private long answeredNanos;
 
+    private boolean isAdmitted;
+    private boolean isStarted;
     private boolean isAwaitedByDrain;
-
     private boolean isReadOnlyTxn;
     private boolean isUnreadable;
     private boolean isInsideMessage;
+    private boolean isSendingRange;
     private int requestBytes;
     /** Kept for the slow-request log, if it is short. */
     private @Nullable Bytes request;
@@ -72,7 +73,7 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
         this.method = method;
         this.transport = transport;
         this.record = new CallRecord(loop, method, transport);
-        this.memory = new CallMemory(this, method, transport);
+        this.admission = new Admission(this, method, transport);
     }
 
     public Loop loop() {
@@ -84,8 +85,8 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
     }
 
     /** What the call holds of the heap. It is closed when the client has read the response or is gone. */
-    public Holding holding() {
-        return memory.holding;
+    public Reservation reservation() {
+        return admission.reservation;
     }
 
     /** The member with this client's permissions, and audited if there is an audit log. */
@@ -109,17 +110,12 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
     /** Submits the request that this call stands for. */
     public void submit(Request parsed, Reply<Outcome> reply) {
         record.onRequest(parsed);
-        if (memory.permits(parsed)) {
-            memory.onSubmitted();
+        if (admission.permits(parsed)) {
+
             member().submit(parsed, reply);
         } else {
             refuse(EtcdError.TOO_MANY_REQUESTS);
         }
-    }
-
-    /** On the thread that passes the member's outcome to the loop. */
-    void onAnswered() {
-        memory.onAnswered();
     }
 
     /** By its lower-case name. */
@@ -136,16 +132,26 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
         return ended;
     }
 
+    /** For a transport that has to read the first message before the call can start. Returns whether it goes on. */
+    public boolean admit() {
+        if (!isAdmitted) {
+            isAdmitted = true;
+            if (method.isUnary() || !method.policy().isOpenEnded()) {
+                isAwaitedByDrain = true;
+                loop.drain().onCallStarted();
+            }
+            transport.receiver(this);
+            admission.admit();
+        }
+        return !ended;
+    }
+
     public void start() {
+        isStarted = true;
         method.metrics().onStarted();
         startedNanos = loop.clock().nanos();
         record.onStart(startedNanos);
-        if (method.isUnary() || !method.policy().isOpenEnded()) {
-            isAwaitedByDrain = true;
-            loop.drain().onCallStarted();
-        }
-        transport.receiver(this);
-        if (memory.admit() && startDeadline() && method.handler() instanceof GrpcMethod.Bidi bidi) {
+        if (admit() && startDeadline() && method.handler() instanceof GrpcMethod.Bidi bidi) {
             openStream(bidi);
         }
     }
@@ -173,55 +179,48 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
         return true;
     }
 
-    /**
-     * Runs {@code then} if this member turns out to be a voter, else rejects the call. The leader confirms a promotion
-     * before the learner has applied it, so a learner catches up first.
-     */
-    public void ifPromoted(Runnable then) {
-        Consumer<Boolean> decide = isFirst -> {
-            if (isFirst && !ended) {
-                if (loop.member().status().learner()) {
-                    refuse(EtcdError.LEARNER_RPC_NOT_SUPPORTED);
-                } else {
-                    then.run();
-                }
-            }
-        };
-        long timeout = loop.after(PROMOTION_MILLIS_MAX, () -> decide.accept(true));
-        loop.member().linearize(outcome -> loop.inbox().execute(() -> decide.accept(loop.cancel(timeout))));
-    }
-
     private void openStream(GrpcMethod.Bidi bidi) {
-        if (Admission.needsVoter(loop, method)) {
+        if (Preconditions.needsVoter(loop, method)) {
             transport.pause();
-            ifPromoted(() -> {
+            Preconditions.ifPromoted(this, () -> {
                 openStream(bidi);
-                if (message != null && !ended) { // the gateway starts a call with its first message
+                if (message != null) { // the gateway starts a call with its first message
                     deliver(message);
                 }
                 transport.resume();
             });
             return;
         }
-        GrpcError refusal = Admission.refusal(loop, transport, method);
+        GrpcError refusal = Preconditions.refusal(loop, transport, method);
         if (refusal != null) {
             fail(refusal);
             return;
         }
-        guardLeader();
+        Preconditions.guardLeader(this, transport);
         stream = bidi.handler().open(this);
-    }
-
-    private void guardLeader() {
-        if (Admission.requiresLeader(transport)) {
-            loop.leaderGuard().guard(this);
-        }
     }
 
     @Override
     public boolean hasRoomFor(int bytes) {
-        if (!ended && !memory.request.growTo(bytes)) {
-            refuse(EtcdError.TOO_MANY_REQUESTS);
+        return passes(ended || admission.request.growTo(bytes) ? null : EtcdError.TOO_MANY_REQUESTS);
+    }
+
+    /**
+     * For a transport that makes each message of a text. Pays for the objects of that step, which {@link #giveBackInput}
+     * gives back with the text. Returns whether the call goes on.
+     */
+    public boolean hasRoomToConvert(long objectBytes) {
+        return passes(ended ? null : admission.request.build(objectBytes));
+    }
+
+    public void giveBackInput() {
+        admission.request.giveBack();
+    }
+
+    /** Refuses the call if there is a reason, and returns whether it goes on. */
+    boolean passes(@Nullable EtcdError refusal) {
+        if (refusal != null) {
+            refuse(refusal);
         }
         return !ended;
     }
@@ -237,18 +236,24 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
 
     private void deliver(byte[] received) {
         GrpcStream open = stream;
-        if (open == null) {
-            message = received;
+        message = open == null ? received : null;
+        if (open == null || !admission.mayParse(received)) {
             return;
         }
-        memory.request.giveBack(); // a stream may stay open for good
+        admission.request.giveBack(); // a stream may stay open for good
         try {
             open.onMessage(received);
             record.account();
         } catch (InvalidProtocolBufferException malformed) {
-            method.metrics().onStreamFailure();
-            onMalformed(GrpcErrors.malformedMessage(String.valueOf(malformed.getMessage())));
+            onUnparsable(malformed);
         }
+    }
+
+    void onUnparsable(InvalidProtocolBufferException malformed) {
+        if (stream != null) {
+            method.metrics().onStreamFailure();
+        }
+        onMalformed(GrpcErrors.malformedMessage(String.valueOf(malformed.getMessage())));
     }
 
     @Override
@@ -259,7 +264,12 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
 
     @Override
     public void onBuffered(int change) {
-        memory.onBuffered(change);
+        admission.onBuffered(change);
+    }
+
+    @Override
+    public Runnable onUnsent(Piece piece) {
+        return admission.onUnsent(piece);
     }
 
     @Override
@@ -283,15 +293,18 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
 
     private void handle(byte[] received) {
         message = null;
-        if (Admission.needsVoter(loop, method)) {
-            ifPromoted(() -> handle(received));
+        if (Preconditions.needsVoter(loop, method)) {
+            Preconditions.ifPromoted(this, () -> handle(received));
             return;
         }
         requestBytes = received.length;
         request = received.length <= SlowRequest.SHOWN_BYTES_MAX ? Bytes.wrap(received) : null;
-        GrpcError refusal = Admission.refusal(loop, transport, method);
+        GrpcError refusal = Preconditions.refusal(loop, transport, method);
         if (refusal != null) {
             fail(refusal);
+            return;
+        }
+        if (!admission.mayParse(received)) {
             return;
         }
         ClientLimits limits = loop.oversight().limits();
@@ -305,19 +318,18 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
     }
 
     private void dispatch(byte[] received) {
-        if (!memory.onDispatch(received.length)) {
-            refuse(EtcdError.TOO_MANY_REQUESTS);
+        if (!passes(admission.onDispatch(received.length) ? null : EtcdError.TOO_MANY_REQUESTS)) {
             return;
         }
         try {
             if (method.handler() instanceof GrpcMethod.Unary unary) {
                 unary.handler().handle(this, received);
             } else if (method.handler() instanceof GrpcMethod.ServerStream serverStream) {
-                guardLeader();
+                Preconditions.guardLeader(this, transport);
                 serverStream.handler().handle(this, received);
             }
         } catch (InvalidProtocolBufferException malformed) {
-            onMalformed(GrpcErrors.malformedMessage(String.valueOf(malformed.getMessage())));
+            onUnparsable(malformed);
         }
     }
 
@@ -334,40 +346,32 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
         if (ended) {
             task.run();
         } else {
-            onEnd = task;
+            onEnd.add(task);
         }
     }
 
     /** A reply that passes the member's outcome to this loop; an error ends the call. */
     public <T> Reply<Outcome> reply(BiConsumer<GrpcCall, T> onDone, Class<T> type) {
-        return new CallReply<>(this, onDone, type, CallReply.Kind.MESSAGE);
+        // A reader has cut a later page of a stream to the memory that was left.
+        boolean isRefusable = (isReadOnlyTxn || !method.policy().writes()) && record.sentBytes() == 0;
+        return CallReply.endingOnRefusal(this, response -> onDone.accept(this, type.cast(response)), isRefusable);
     }
 
-    /**
-     * Like {@link #reply}, for a range. A large one reserves response memory on the completing thread, or is rejected.
-     */
-    public Reply<Outcome> rangeReply(BiConsumer<GrpcCall, Response.Range> onDone) {
-        return new CallReply<>(this, onDone, Response.Range.class, CallReply.Kind.RANGE);
+    /** For one of several requests that the call makes. {@code then} runs on this loop, even if the call has ended. */
+    public Reply<Outcome> innerReply(Consumer<Outcome> then) {
+        return new CallReply(this, then, !method.policy().writes(), true);
     }
 
-    /** The same for a later message of a RangeStream, which is never rejected. */
-    public Reply<Outcome> pageReply(BiConsumer<GrpcCall, Response.Range> onDone) {
-        return new CallReply<>(this, onDone, Response.Range.class, CallReply.Kind.PAGE);
-    }
-
-    /** Accounts for a response that is large or has to wait for the client. */
-    private void hold(long bytes) {
-        if (bytes > AnswerMemory.SMALL_BYTES || !transport.isWritable()) {
-            memory.onUnread(bytes);
+    /** Runs {@code task} when the transport has the whole response, which for a list takes many turns. */
+    void afterSending(Runnable task) {
+        if (isSendingRange) {
+            onEnd(task);
+        } else {
+            task.run();
         }
     }
 
-    /** Releases the memory of the messages that a stream has sent so far. */
-    public void releaseMemory() {
-        holding().set(Budget.RESPONSES, 0);
-    }
-
-    /** Whether the outbound queue has room; writes beyond it are buffered in memory. */
+    /** Whether the outbound queue has room; writes beyond it are buffered in admission. */
     public boolean isWritable() {
         return transport.isWritable();
     }
@@ -389,9 +393,14 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
         transport.resume();
     }
 
+    /** Whether a message of this size can be sent now. If it cannot, sending it ends the call. */
+    public boolean hasRoomToSend(MessageLite answer) {
+        return ResponseBudget.fits(reservation(), answer.getSerializedSize());
+    }
+
     /** Sends one message of a stream. */
     public void send(MessageLite answer) {
-        if (!ended) {
+        if (passes(ended || hasRoomToSend(answer) ? null : EtcdError.ANSWERS_TOO_LARGE)) {
             method.metrics().onSent();
             record.onSent(answer.getSerializedSize());
             record.account();
@@ -437,10 +446,9 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
         if (!ended && !isReadOnlyTxn && loop.answerLoss().takes(method, transport)) {
             finish(CANCELLED);
         }
-        if (!ended) {
+        if (passes(ended || method.policy().writes() || hasRoomToSend(answer) ? null : EtcdError.ANSWERS_TOO_LARGE)) {
             method.metrics().onSent();
             record.onSent(answer.getSerializedSize());
-            hold(answer.getSerializedSize());
             finish(null);
             logIfSlow(answer);
             transport.answer(answer);
@@ -450,9 +458,8 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
     /** Sends a range as the only message and ends the call. */
     public void complete(Origin origin, Response.Range range) {
         if (!ended) {
-            if (!transport.isWritable() && holding().bytes(Budget.RESPONSES) == 0) {
-                hold(AnswerMemory.bytes(range));
-            }
+
+            isSendingRange = true;
             answeredNanos = loop.clock().nanos();
             logIfSlow(range);
             transport.answer(this, origin, range);
@@ -460,14 +467,12 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
     }
 
     /** Writes one piece of a message; call {@link #onPiecesSent} after the last. */
-    void write(ByteBuf piece) {
-        if (ended) {
-            piece.release();
-            return;
+    void write(Piece piece) {
+        if (!ended) {
+            record.onSent(piece.bytes().readableBytes());
+            isInsideMessage = true;
+            transport.send(piece);
         }
-        record.onSent(piece.readableBytes());
-        isInsideMessage = true;
-        transport.send(piece);
     }
 
     void onPiecesSent() {
@@ -523,7 +528,6 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
     public void fail(GrpcError error) {
         if (!ended) {
             finish(error);
-
             logIfSlow(error);
             if (isInsideMessage) {
                 transport.abort(error);
@@ -538,12 +542,12 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
         if (!ended) {
             finish(CANCELLED);
         }
-        holding().close();
+        admission.onClosed();
     }
 
     /** @param answer a message, a range or an error */
     private void logIfSlow(Object answer) {
-        if (method.isUnary() && tookNanos() > loop.metrics().slowRequestNanos()) {
+        if (isStarted && method.isUnary() && tookNanos() > loop.metrics().slowRequestNanos()) {
             SlowRequest.log(
                     loop,
                     method,
@@ -570,12 +574,11 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
             audited.onCallEnd();
         }
         record.onEnd(error, loop.clock().nanos());
-        memory.request.giveBack();
-        if (isAwaitedByDrain) {
-            isAwaitedByDrain = false;
-            loop.drain().onCallEnded();
-        }
-        if (!isUnreadable || !method.isUnary()) { // as in etcd: malformed requests must not trigger alerts
+        message = null;
+        admission.onEnd();
+        excludeFromDrain();
+        if (isStarted
+                && (!isUnreadable || !method.isUnary())) { // as in etcd: malformed requests must not trigger alerts
             method.metrics().onHandled(code, tookNanos(), isReadOnlyTxn);
         }
         if (timer != NO_TIMER) {
@@ -590,10 +593,7 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
             stream = null;
             open.onEnd();
         }
-        Runnable task = onEnd;
-        if (task != null) {
-            onEnd = null;
-            task.run();
-        }
+        onEnd.forEach(Runnable::run);
+        onEnd.clear();
     }
 }

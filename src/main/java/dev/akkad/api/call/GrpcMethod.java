@@ -1,5 +1,6 @@
 package dev.akkad.api.call;
 
+import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.akkad.api.metrics.MethodMetrics;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 public record GrpcMethod(
         String service,
         String name,
+        Descriptor input,
         CallPolicy policy,
         MethodMetrics metrics,
         @Nullable Handler handler) {

@@ -7,7 +7,6 @@ import dev.akkad.wire.Requests;
 import dev.akkad.wire.pb.etcdserverpb.CompactionRequest;
 import dev.akkad.wire.pb.etcdserverpb.DeleteRangeRequest;
 import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
-import dev.akkad.wire.pb.etcdserverpb.TxnRequest;
 import org.jspecify.annotations.Nullable;
 
 /** Parses a request of the KV service outside its handler. */
@@ -22,10 +21,7 @@ final class KvRequests {
                 case RANGE -> Requests.of(RangeRequest.parseFrom(message));
                 case PUT -> Requests.put(message);
                 case DELETE -> Requests.of(DeleteRangeRequest.parseFrom(message));
-                case TXN -> {
-                    TxnRequest txn = Requests.txn(message);
-                    yield txn == null ? null : Requests.of(txn);
-                }
+                case TXN -> Requests.of(Requests.txn(message));
                 case COMPACT -> Requests.of(CompactionRequest.parseFrom(message));
                 // These may hold a secret.
                 case LEASE_GRANT,

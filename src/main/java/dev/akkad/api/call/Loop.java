@@ -3,7 +3,7 @@ package dev.akkad.api.call;
 import dev.akkad.api.metrics.Metrics;
 import dev.akkad.api.usage.UsageTable;
 import dev.akkad.heap.Holder;
-import dev.akkad.heap.Holding;
+import dev.akkad.heap.Reservation;
 import dev.akkad.member.Member;
 import org.jspecify.annotations.Nullable;
 
@@ -63,8 +63,8 @@ public final class Loop {
         thread.offload(task);
     }
 
-    /** Opens the holding of a call on this connection. */
-    public Holding hold(@Nullable ClientConnection connection, Holding.Owner owner) {
+    /** Opens the reservation of a call on this connection. */
+    public Reservation hold(@Nullable ClientConnection connection, Reservation.Owner owner) {
         if (connection != null) {
             return connection.hold(owner);
         }

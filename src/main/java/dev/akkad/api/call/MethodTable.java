@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * unimplemented.
  */
 public final class MethodTable {
-    private static final List<FileDescriptor> FILES = List.of(
+    public static final List<FileDescriptor> FILES = List.of(
             RpcProto.getDescriptor(),
             V3LockProto.getDescriptor(),
             V3ElectionProto.getDescriptor(),
@@ -75,6 +75,7 @@ public final class MethodTable {
         GrpcMethod known = new GrpcMethod(
                 service,
                 method.getName(),
+                method.getInputType(),
                 declared == null ? CallPolicy.ADMINISTRATION : declared.policy(),
                 counters,
                 handler);

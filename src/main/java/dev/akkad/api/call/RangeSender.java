@@ -12,8 +12,6 @@ import dev.akkad.wire.GrpcError;
 import dev.akkad.wire.GrpcErrors;
 import dev.akkad.wire.Origin;
 import dev.akkad.wire.RangeWriter;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import java.util.List;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -45,7 +43,7 @@ public final class RangeSender {
 
         void add(List<KeyValue> part);
 
-        ByteBuf next();
+        Piece next();
     }
 
     private RangeSender(GrpcCall call, Response.Range range, Pieces pieces) {
@@ -59,18 +57,18 @@ public final class RangeSender {
      *
      * @param answer sends a message that is one piece, and ends the stream
      */
-    public static void sendFrame(GrpcCall call, Origin origin, Response.Range range, Consumer<byte[]> answer) {
+    public static void sendFrame(GrpcCall call, Origin origin, Response.Range range, Consumer<Piece> answer) {
         RangeWriter writer = new RangeWriter(origin, range);
         if (refuseTooLong(call, writer.size())) {
             return;
         }
         FramedRange message = new FramedRange(writer);
-        byte[] first = message.first();
+        Piece first = message.first();
         if (message.isFinished()) {
-            call.onOnlyPiece(first.length);
+            call.onOnlyPiece(first.bytes().readableBytes());
             answer.accept(first);
         } else {
-            call.write(Unpooled.wrappedBuffer(first));
+            call.write(first);
             new RangeSender(call, range, message).awaitTurn();
         }
     }

@@ -3,7 +3,7 @@ package dev.akkad.api.call;
 import dev.akkad.base.LogThrottle;
 import dev.akkad.heap.Budget;
 import dev.akkad.heap.HeapPool;
-import dev.akkad.heap.Holding;
+import dev.akkad.heap.Reservation;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,7 +20,7 @@ final class ReclaimLog {
         this.heap = heap;
     }
 
-    void onEnded(String address, String what, Budget largest, Holding.Reason reason) {
+    void onEnded(String address, String what, Budget largest, Reservation.Reason reason) {
         if (ended.admits(largest, nowMillis())) {
             LOG.warn("ended a {} from {} to reclaim its heap ({}): {}", what, address, largest.text(), reason.text());
         }

@@ -2,12 +2,10 @@ package dev.akkad.api.call;
 
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
-import dev.akkad.heap.Holding;
+import dev.akkad.heap.Reservation;
 import dev.akkad.machine.request.Response;
 import dev.akkad.wire.GrpcError;
 import dev.akkad.wire.Origin;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import io.netty.util.AsciiString;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +28,10 @@ public interface Transport {
         void onRequestEnd();
 
         /** So many more bytes of input wait while the transport is paused, or fewer if it is negative. */
-        default void onBuffered(int change) {}
+        void onBuffered(int change);
+
+        /** Counts the piece until the result is run, which the transport does when its socket has taken it. */
+        Runnable onUnsent(Piece piece);
 
         /** The client has disconnected or read the response; nothing more can be sent. Called once. */
         void onClosed();
@@ -53,19 +54,29 @@ public interface Transport {
         return null;
     }
 
+    /** The reservation that the request has had before it became a call, and that outlasts the call. */
+    default @Nullable Reservation reservation() {
+        return null;
+    }
+
+    /** See {@link Reservation.Owner#sharesValues}. */
+    default boolean sharesValues() {
+        return false;
+    }
+
     /** What the request's headers take of the heap. */
     default int headBytes() {
         return 0;
     }
 
     /**
-     * See {@link Holding.Owner#progress}. The call waits for its client while that has not read what was sent, or has
+     * See {@link Reservation.Owner#progress}. The call waits for its client while that has not read what was sent, or has
      * sent a message in part.
      *
      * @param awaitsRequest whether it also waits until the client has ended its request
      */
     default long progress(boolean awaitsRequest) {
-        return Holding.Owner.NOT_WAITING;
+        return Reservation.Owner.NOT_WAITING;
     }
 
     /** Whether some of what was sent waits for the client, so that an error could not follow at once. */
@@ -109,8 +120,8 @@ public interface Transport {
         send(Frames.decode(frame, type));
     }
 
-    /** Sends an encoded piece of a message, and releases {@code piece}. */
-    void send(ByteBuf piece);
+    /** Sends an encoded piece of a message. */
+    void send(Piece piece);
 
     /** Whether it must see all parts of a message before it can send the first, to learn their length in its form. */
     default boolean measuresParts() {
@@ -130,7 +141,9 @@ public interface Transport {
         if (isFirst) {
             Frames.prefix(frame, Math.toIntExact(frame.length - Frames.PREFIX_BYTES + restBytes));
         }
-        send(Unpooled.wrappedBuffer(frame).skipBytes(isFirst ? 0 : Frames.PREFIX_BYTES));
+        Piece piece = Piece.of(frame);
+        piece.bytes().skipBytes(isFirst ? 0 : Frames.PREFIX_BYTES);
+        send(piece);
     }
 
     /** Ends the call with OK. */

@@ -1,7 +1,8 @@
 /**
  * One call of the API, independent of the transport that carries it.
  *
- * <p>Start with {@link GrpcCall}, which owns the deadline, admission, the leader requirement, metrics and cancellation.
+ * <p>Start with {@link GrpcCall}, which owns the deadline, the leader requirement, metrics and cancellation.
+ * {@link Admission} has it pay for all that it holds.
  * These therefore behave alike over gRPC and JSON, each of which is a {@link Transport}. {@link Loop} is what
  * the calls of one event loop share, and {@link ApiSettings} holds the limits.
  *

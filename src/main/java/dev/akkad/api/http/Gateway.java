@@ -1,9 +1,10 @@
 package dev.akkad.api.http;
 
+import dev.akkad.api.call.CallPolicy;
 import dev.akkad.api.call.GatewayRoute;
 import dev.akkad.api.call.Loop;
 import dev.akkad.api.call.MethodTable;
-import dev.akkad.heap.Budget;
+import dev.akkad.heap.Reservation;
 import dev.akkad.net.http.Http1Exchange;
 import dev.akkad.net.http.HttpExchange;
 import dev.akkad.wire.GrpcCode;
@@ -38,13 +39,13 @@ final class Gateway {
         return methods.route(path.startsWith(OLD_PREFIX) ? PREFIX + path.substring(OLD_PREFIX.length()) : path);
     }
 
-    /** The budget of a request for any path. */
-    Budget budgetOf(String path) {
+    /** The policy of a request for any path. */
+    CallPolicy policyOf(String path) {
         GatewayRoute route = routeOf(path);
-        return route == null ? Budget.CALLS : route.method().policy().budget();
+        return route == null ? CallPolicy.ADMINISTRATION : route.method().policy();
     }
 
-    void handle(HttpExchange exchange, String path) {
+    void handle(HttpExchange exchange, String path, Reservation reservation) {
         GatewayRoute route = routeOf(path);
         Http1Exchange upgrading = exchange instanceof Http1Exchange http1 && http1.asksForWebSocket() ? http1 : null;
         if (route == null) {
@@ -60,9 +61,9 @@ final class Gateway {
             upgrading.upgrade(
                     WebSocketChannel.TOKEN_PROTOCOL,
                     loop.settings().limits().messageBytesMax(),
-                    socket -> JsonTransport.serve(loop, route, new WebSocketChannel(socket)));
+                    socket -> JsonTransport.serve(loop, route, new WebSocketChannel(socket), reservation));
         } else {
-            JsonTransport.serve(loop, route, new HttpChannel(exchange));
+            JsonTransport.serve(loop, route, new HttpChannel(exchange), reservation);
         }
     }
 

@@ -1,12 +1,14 @@
 package dev.akkad.api.http;
 
+import dev.akkad.api.call.CallPolicy;
+import dev.akkad.api.call.HttpAdmission;
 import dev.akkad.api.call.ListenAddress;
 import dev.akkad.api.call.Loop;
 import dev.akkad.api.call.MethodTable;
 import dev.akkad.api.metrics.HealthCheckNames;
 import dev.akkad.api.metrics.ServerVersion;
 import dev.akkad.base.EtcdVersion;
-import dev.akkad.heap.Budget;
+import dev.akkad.heap.Reservation;
 import dev.akkad.net.http.HttpExchange;
 import dev.akkad.net.http.RequestHead;
 import dev.akkad.tls.TlsContext;
@@ -68,7 +70,9 @@ public final class HttpPages implements Consumer<HttpExchange> {
     public void accept(HttpExchange exchange) {
         RequestHead request = exchange.head();
         String path = request.path();
-        if (!PageMemory.admit(exchange, gateway == null ? Budget.CALLS : gateway.budgetOf(path))) {
+        Reservation reservation =
+                HttpAdmission.admit(exchange, gateway == null ? CallPolicy.ADMINISTRATION : gateway.policyOf(path));
+        if (reservation == null) {
             return;
         }
         String refusal = isMetricsOnly ? null : access.refusal(request);
@@ -88,13 +92,13 @@ public final class HttpPages implements Consumer<HttpExchange> {
             }
         }
         try {
-            route(exchange, path);
+            route(exchange, path, reservation);
         } catch (IllegalArgumentException malformed) {
             text(exchange, BAD_REQUEST, "malformed address\n");
         }
     }
 
-    private void route(HttpExchange exchange, String path) {
+    private void route(HttpExchange exchange, String path, Reservation reservation) {
         if (!Gateway.owns(path)) {
             exchange.outlastHalfClose();
         }
@@ -106,7 +110,7 @@ public final class HttpPages implements Consumer<HttpExchange> {
             if (isNamedByItsCertificateAlone(exchange.head()) && !Gateway.isLogin(path)) {
                 text(exchange, BAD_REQUEST, NAME_IGNORED);
             } else {
-                gateway.handle(exchange, path);
+                gateway.handle(exchange, path, reservation);
             }
         } else if (path.equals("/version") && !isMetricsOnly) {
             onGet(exchange, this::version);
@@ -141,7 +145,7 @@ public final class HttpPages implements Consumer<HttpExchange> {
     }
 
     public static void grpcOnly(HttpExchange exchange) {
-        if (PageMemory.admit(exchange, Budget.CALLS)) {
+        if (HttpAdmission.admit(exchange, CallPolicy.ADMINISTRATION) != null) {
             text(exchange, NOT_FOUND, "this port serves only gRPC; HTTP is at --listen-client-http-urls\n");
         }
     }

@@ -1,42 +1,32 @@
 package dev.akkad.api.http;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.async.ByteArrayFeeder;
-import java.io.IOException;
-import java.io.OutputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import org.jspecify.annotations.Nullable;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Queue;
 
 /**
- * Splits a request body into JSON objects as it arrives. Our own code because protobuf's JSON parser needs a complete
- * text, while a stream must respond before its body ends.
+ * Splits a request body into JSON objects as it arrives, because a stream must respond before its body ends. It only
+ * follows brackets and quotes, and so holds no more than the text itself. {@link JsonText} checks the rest.
  *
- * <p>Only strict JSON passes, so later parsing may be lenient. Memory grows with the bytes received, up to the limit
- * for one object. Nothing is parsed while paused; after an error or {@link #stop}, input is ignored.
+ * <p>Nothing is split while it is paused. After an error or {@link #stop}, input is ignored.
  */
 final class JsonObjects {
-    /** Strings may be as long as their object. */
-    static final JsonFactory JSON = JsonFactory.builder()
-            .streamReadConstraints(StreamReadConstraints.builder()
-                    .maxStringLength(Integer.MAX_VALUE)
-                    .build())
-            .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
-            .build();
-
-    private static final String END_INSIDE = "unexpected EOF";
+    /** What a piece takes in the rope of a text. */
+    private static final int PIECE_BYTES = 96;
 
     /** Receives the objects in order. */
     interface Sink {
-        void onObject(String json);
+        /** Whether the unfinished object may take this much memory. If not, the sink has stopped the input. */
+        boolean hasRoomFor(int bytes);
+
+        /** @param values how many objects, lists and other values it has, at most */
+        void onObject(ByteString json, int values);
 
         void onMalformed(String reason);
 
-        /** @param bytes of one object so far, above the limit */
+        /** @param bytes of one object or one string so far, above the limit */
         void onTooLong(int bytes);
 
         /** The text ended between two objects. */
@@ -45,51 +35,34 @@ final class JsonObjects {
 
     private final Sink sink;
     private final int bytesMax;
-    private byte[] text = new byte[0];
-    /** Offsets in {@code text}: the object's start, the end of what was parsed, the end of what arrived. */
-    private int start;
+    private final int stringBytesMax;
+    private final Queue<ByteBuffer> unread = new ArrayDeque<>(1);
 
-    private int given;
-    private int filled;
-    private @Nullable JsonParser parser;
+    // These describe the unfinished object.
+    private ByteString text = ByteString.EMPTY;
+    private int heldBytes;
+    private int values;
     private int depth;
+    private int stringBytes;
+    private boolean isInString;
+    private boolean isEscaped;
+
     private boolean isPaused;
     private boolean isEnded;
     private boolean isOver;
 
-    JsonObjects(Sink sink, int bytesMax) {
+    JsonObjects(Sink sink, int bytesMax, int stringBytesMax) {
         this.sink = sink;
         this.bytesMax = bytesMax;
+        this.stringBytesMax = stringBytesMax;
     }
 
     /** @param more this object takes ownership of the array */
     void feed(byte[] more) {
-        if (isOver) {
-            return;
+        if (!isOver) {
+            unread.add(ByteBuffer.wrap(more));
+            pump();
         }
-        if (start == filled) {
-            text = more;
-            start = 0;
-            given = 0;
-            filled = more.length;
-        } else {
-            append(more);
-        }
-        pump();
-    }
-
-    private void append(byte[] more) {
-        int kept = filled - start;
-        if (filled + more.length > text.length) {
-            byte[] room = new byte[Math.max(2 * kept, kept + more.length)];
-            System.arraycopy(text, start, room, 0, kept);
-            text = room;
-            given -= start;
-            start = 0;
-            filled = kept;
-        }
-        System.arraycopy(more, 0, text, filled, more.length);
-        filled += more.length;
     }
 
     void end() {
@@ -110,115 +83,81 @@ final class JsonObjects {
         pump();
     }
 
+    int heldBytes() {
+        return heldBytes;
+    }
+
     /** Discards all further input. */
     void stop() {
         isOver = true;
-        text = new byte[0];
-        dropParser();
-    }
-
-    /** Closing returns the parser's buffers to Jackson's pool. */
-    private void dropParser() {
-        JsonParser done = parser;
-        parser = null;
-        if (done != null) {
-            try {
-                done.close();
-            } catch (IOException e) {
-                throw new UncheckedIOException("an array has no I/O", e);
-            }
-        }
+        unread.clear();
+        text = ByteString.EMPTY;
+        heldBytes = 0;
     }
 
     private void pump() {
-        while (!isPaused && !isOver && given < filled) {
-            if (parser == null) {
-                skipWhiteSpace();
-                if (start == filled) {
-                    break;
-                }
+        while (!isPaused && !unread.isEmpty()) {
+            ByteBuffer input = unread.element();
+            while (depth == 0 && input.hasRemaining() && " \t\r\n".indexOf(input.get(input.position())) >= 0) {
+                input.get();
             }
-            scan();
+            if (!input.hasRemaining()) {
+                unread.remove();
+            } else if (depth == 0 && input.get(input.position()) != '{') {
+                stop();
+                sink.onMalformed("a message is a JSON object");
+            } else {
+                int from = input.position();
+                input.position(scan(input.array(), from));
+                take(UnsafeByteOperations.unsafeWrap(input.array(), from, input.position() - from));
+            }
         }
-        if (isPaused || isOver) {
-            return;
-        }
-        if (filled - start > bytesMax) {
-            int tooMany = filled - start;
+        if (isEnded && !isPaused && !isOver) {
             stop();
-            sink.onTooLong(tooMany);
-        } else if (isEnded) {
-            boolean isInside = parser != null;
-            stop();
-            if (isInside) {
-                sink.onMalformed(END_INSIDE);
+            if (depth > 0) {
+                sink.onMalformed("unexpected EOF");
             } else {
                 sink.onEnd();
             }
         }
     }
 
-    private void skipWhiteSpace() {
-        while (start < filled
-                && (text[start] == ' ' || text[start] == '\n' || text[start] == '\r' || text[start] == '\t')) {
-            start++;
+    /** Returns where the object ends, or a string has become too long, or else the input's length. */
+    private int scan(byte[] input, int from) {
+        for (int at = from; at < input.length; at++) {
+            byte next = input[at];
+            if (isInString) {
+                isInString = isEscaped || next != '"';
+                isEscaped = !isEscaped && next == '\\';
+                if (++stringBytes > stringBytesMax) {
+                    return at + 1;
+                }
+            } else if (next == '"') {
+                isInString = true;
+                stringBytes = 0;
+            } else if (next == '{' || next == '[' || next == ',') {
+                depth += next == ',' ? 0 : 1;
+                values++;
+            } else if ((next == '}' || next == ']') && --depth == 0) {
+                return at + 1;
+            }
         }
-        given = start;
+        return input.length;
     }
 
-    /** Gives the parser what it has not seen, and takes one object if it ends there. */
-    private void scan() {
-        try {
-            JsonParser scanner = parser;
-            if (scanner == null) {
-                scanner = JSON.createNonBlockingByteArrayParser();
-                parser = scanner;
-                depth = 0;
-            }
-            ((ByteArrayFeeder) scanner.getNonBlockingInputFeeder()).feedInput(text, given, filled);
-            given = filled;
-            if (endsHere(scanner)) {
-                take(filled - scanner.releaseBuffered(OutputStream.nullOutputStream()));
-            }
-        } catch (JsonProcessingException malformed) {
+    private void take(ByteString piece) {
+        text = text.concat(piece);
+        heldBytes += piece.size() + Math.min(piece.size(), PIECE_BYTES);
+        ByteString whole = text;
+        if (whole.size() > bytesMax || stringBytes > stringBytesMax) {
             stop();
-            sink.onMalformed(malformed.getOriginalMessage());
-        } catch (IOException e) {
-            throw new UncheckedIOException("an array has no I/O", e);
-        }
-    }
-
-    private boolean endsHere(JsonParser scanner) throws IOException {
-        for (JsonToken token = scanner.nextToken(); token != JsonToken.NOT_AVAILABLE; token = scanner.nextToken()) {
-            if (depth == 0 && token != JsonToken.START_OBJECT) {
-                throw new JsonNotObjectException();
-            }
-            if (token.isStructStart()) {
-                depth++;
-            } else if (token.isStructEnd()) {
-                depth--;
-            }
-            if (depth == 0) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    private void take(int end) {
-        if (end - start > bytesMax) {
-            return; // too long although it is whole: the caller refuses it
-        }
-        String object = new String(text, start, end - start, StandardCharsets.UTF_8);
-        start = end;
-        given = end;
-        dropParser();
-        sink.onObject(object);
-    }
-
-    private static final class JsonNotObjectException extends JsonProcessingException {
-        JsonNotObjectException() {
-            super("a message is a JSON object");
+            sink.onTooLong(whole.size());
+        } else if (sink.hasRoomFor(heldBytes) && depth == 0) {
+            int counted = values;
+            text = ByteString.EMPTY;
+            heldBytes = 0;
+            values = 0;
+            sink.onObject(whole, counted);
         }
     }
 }

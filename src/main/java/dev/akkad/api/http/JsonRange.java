@@ -1,12 +1,11 @@
 package dev.akkad.api.http;
 
+import dev.akkad.api.call.Piece;
 import dev.akkad.api.call.RangeSender;
 import dev.akkad.machine.request.Response;
 import dev.akkad.mvcc.KeyValue;
 import dev.akkad.wire.KeyValues;
 import dev.akkad.wire.Origin;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import java.util.Iterator;
 import java.util.List;
 
@@ -45,7 +44,7 @@ final class JsonRange implements RangeSender.Pieces {
     }
 
     @Override
-    public ByteBuf next() {
+    public Piece next() {
         while (part.hasNext() && text.length() < RangeSender.PIECE_BYTES_MAX) {
             JsonText.print(KeyValues.proto(part.next()), text);
             text.append(--unwritten > 0 ? "," : "]");
@@ -60,7 +59,7 @@ final class JsonRange implements RangeSender.Pieces {
             }
             text.append('}');
         }
-        ByteBuf piece = Unpooled.wrappedBuffer(JsonText.utf8(text));
+        Piece piece = Piece.of(JsonText.utf8(text));
         text.setLength(0);
         return piece;
     }

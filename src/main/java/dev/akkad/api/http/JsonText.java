@@ -25,8 +25,9 @@ public final class JsonText {
 
     private JsonText() {}
 
+    /** Call only for a text that has passed the {@link JsonCheck}. */
     static Message parse(Descriptor type, String json) throws InvalidProtocolBufferException {
-        JsonKinds.check(type, json);
+
         if (type.equals(TxnRequest.getDescriptor()) && JsonTxn.isNested(json)) {
             return JsonTxn.parse(json);
         }

@@ -1,39 +1,39 @@
 package dev.akkad.api.http;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
-import dev.akkad.api.call.CallPolicy;
 import dev.akkad.api.call.ClientConnection;
 import dev.akkad.api.call.Deadline;
 import dev.akkad.api.call.Frames;
 import dev.akkad.api.call.GatewayRoute;
 import dev.akkad.api.call.GrpcCall;
 import dev.akkad.api.call.Loop;
+import dev.akkad.api.call.Piece;
 import dev.akkad.api.call.RangeSender;
 import dev.akkad.api.call.Remote;
-import dev.akkad.api.call.RequestMemory;
 import dev.akkad.api.call.Transport;
-import dev.akkad.heap.Budget;
-import dev.akkad.heap.Holding;
+import dev.akkad.heap.Reservation;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Response;
 import dev.akkad.net.http.Duplex;
+import dev.akkad.net.http.Http2Exchange;
 import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.GrpcError;
 import dev.akkad.wire.GrpcErrors;
 import dev.akkad.wire.Origin;
 import dev.akkad.wire.RangeWriter;
-import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import java.util.Locale;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The transport of a gateway call: converts requests from JSON and responses to JSON. The call starts with its first
- * message; errors before that are returned from here.
+ * The transport of a gateway call: converts requests from JSON and responses to JSON. The call is admitted at once,
+ * and starts with its first message.
  *
  * <p>Streams are one object a line, {@code {"result":…}}, until a last {@code {"error":…}} if they fail. A stream that
  * fails before its first answer still has its HTTP status.
@@ -42,63 +42,60 @@ final class JsonTransport implements Transport, Duplex.Listener, JsonObjects.Sin
     /** JSON may be longer than the message it stands for: base64, names, white space. */
     private static final int JSON_FACTOR_MAX = 4;
 
+    /** A value in the parser's tree, and then in a message with its builder. */
+    private static final int VALUE_BYTES = 400;
+
+    /** While it is converted, a text is in memory as bytes, as a string, in the parser's tree and as a message. */
+    private static final int COPIES_OF_TEXT = 3;
+
+    /** The same at worst, for what no message needs: in wide characters, and in a buffer that has just doubled. */
+    private static final int COPIES_OF_EXCESS = 12;
+
     private static final String TIMEOUT = "grpc-timeout";
     private static final String METADATA = "grpc-metadata-";
     private static final int OK = 200;
-    private static final GrpcError TOO_MANY_REQUESTS = GrpcErrors.of(EtcdError.TOO_MANY_REQUESTS);
+    private static final int REASON_CHARS_MAX = 1000;
 
-    /** An HTTP request and its response, without the headers. */
-    private static final long EXCHANGE_BYTES = 2 << 10;
-
-    private final Loop loop;
     private final GatewayRoute route;
     private final GatewayChannel channel;
     private final Duplex duplex;
+    private final Reservation reservation;
     private final JsonObjects objects;
     private final int messageBytesMax;
+    private final GrpcCall call;
 
-    /** A shutdown waits for the body of a request too, until its call begins. */
-    private final Runnable releaseDrain;
+    /** It changes whenever the client sends something. */
+    private long arrivals;
 
-    /** Holds the request and its text. Its call has a holding of its own. */
-    private final RequestMemory memory;
-    /** Since the last object of a stream. */
-    private long textBytes;
+    private int frameBytes;
+
     /** The length of the response whose parts were measured last. */
     private long measuredBytes;
 
-    private @Nullable Receiver receiver;
     private byte @Nullable [] onlyPiece;
+    private boolean isStarted;
+    private boolean isFirstMalformed;
     private boolean isWriting;
     private boolean isOver;
-    private volatile boolean hasCall;
 
-    private JsonTransport(Loop loop, GatewayRoute route, GatewayChannel channel) {
-        this.loop = loop;
+    private JsonTransport(Loop loop, GatewayRoute route, GatewayChannel channel, Reservation reservation) {
         this.route = route;
         this.channel = channel;
         this.duplex = channel.duplex();
-        this.memory = new RequestMemory(
-                loop.hold(connection(), new Text()),
-                loop.member().heap().plan(),
-                route.method().policy());
-        this.releaseDrain = route.isStream() ? () -> {} : loop.drain().hold();
+        this.reservation = reservation;
         this.messageBytesMax = loop.settings().limits().messageBytesMax();
-        this.objects =
-                new JsonObjects(this, (int) Math.min(Integer.MAX_VALUE / 2, (long) JSON_FACTOR_MAX * messageBytesMax));
+        int bytesMax = (int) Math.min(Integer.MAX_VALUE / 2, (long) JSON_FACTOR_MAX * messageBytesMax);
+        this.objects = new JsonObjects(this, bytesMax, (int) Math.min(bytesMax, 3L * messageBytesMax / 2));
+        this.call = new GrpcCall(loop, route.method(), this);
     }
 
-    static void serve(Loop loop, GatewayRoute route, GatewayChannel channel) {
-        JsonTransport transport = new JsonTransport(loop, route, channel);
+    static void serve(Loop loop, GatewayRoute route, GatewayChannel channel, Reservation reservation) {
+        JsonTransport transport = new JsonTransport(loop, route, channel, reservation);
         channel.duplex().listen(transport);
         channel.duplex().onClosed(transport::onClosed);
         String timeout = transport.header(TIMEOUT);
-        CallPolicy policy = route.method().policy();
-        long bytes = EXCHANGE_BYTES + channel.duplex().head().length();
-        if (policy.admit(loop.member().heap(), transport.memory.holding(), bytes) == null) {
-            transport.refuse(policy.statusOf(EtcdError.TOO_MANY_REQUESTS));
-        } else if (timeout != null && Deadline.millis(timeout) == Deadline.MALFORMED) {
-            transport.refuse(new GrpcError(GrpcCode.INVALID_ARGUMENT, "invalid grpc-timeout: " + timeout));
+        if (transport.call.admit() && timeout != null && Deadline.millis(timeout) == Deadline.MALFORMED) {
+            transport.onMalformed("invalid grpc-timeout: " + timeout);
         }
     }
 
@@ -106,15 +103,8 @@ final class JsonTransport implements Transport, Duplex.Listener, JsonObjects.Sin
 
     @Override
     public void onData(byte[] text) {
-        if (isOver || receiver != null && !route.takesMany()) {
-            return; // what follows the only request is ignored, and must not fail it
-        }
-        textBytes += text.length;
-        if (memory.growTo(textBytes)) {
-            objects.feed(text);
-        } else {
-            refuse(TOO_MANY_REQUESTS);
-        }
+        arrivals++;
+        objects.feed(text);
     }
 
     @Override
@@ -124,84 +114,95 @@ final class JsonTransport implements Transport, Duplex.Listener, JsonObjects.Sin
 
     @Override
     public void onBuffered(int change) {
-        if (receiver != null) {
-            receiver.onBuffered(change);
+        call.onBuffered(change);
+    }
+
+    @Override
+    public void onUnfinishedFrame(int bytes) {
+        if (bytes > 0 || frameBytes > 0) {
+            arrivals++;
+            frameBytes = bytes;
+            if (bytes == 0 && objects.heldBytes() == 0) {
+                call.giveBackInput();
+            }
+            var unused = hasRoomFor(objects.heldBytes());
         }
+    }
+
+    @Override
+    public boolean hasRoomFor(int bytes) {
+        return call.hasRoomFor(bytes + frameBytes);
     }
 
     /** The client has disconnected, or has read the whole response. */
     private void onClosed() {
         over();
-        memory.holding().close();
-        Receiver target = receiver;
-        receiver = null;
-        if (target != null) {
-            target.onClosed();
-        }
+        call.onClosed();
     }
 
     @Override
-    public void onObject(String json) {
-        memory.onArrived();
-        Message message;
+    public void onObject(ByteString json, int values) {
+        byte[] message = convert(json, values);
+        call.giveBackInput();
+        if (message == null || !call.hasRoomFor(message.length)) {
+            return;
+        }
+        if (!isStarted) {
+            isStarted = true;
+            call.start();
+        }
+        call.onMessage(message);
+        if (!route.takesMany()) {
+            objects.stop();
+            duplex.discardInput(); // What follows the only request must not fail it.
+            call.onRequestEnd();
+        }
+    }
+
+    /** Returns null if the call has been refused. */
+    private byte @Nullable [] convert(ByteString json, int values) {
+        Descriptor type = route.method().input();
+        long usualBytes = Math.min(json.size(), 3L * messageBytesMax / 2);
         try {
-            message = JsonText.parse(route.descriptor().getInputType(), json);
+            if (!JsonCheck.passes(type, json, call.loop().member().txnOpsMax())) {
+                call.refuse(EtcdError.TOO_MANY_OPS);
+            } else if (call.hasRoomFor((int) Math.min(Integer.MAX_VALUE, COPIES_OF_TEXT * usualBytes))
+                    && call.hasRoomToConvert(
+                            (long) VALUE_BYTES * values + COPIES_OF_EXCESS * (json.size() - usualBytes))) {
+                Message message = JsonText.parse(type, json.toStringUtf8());
+                if (message.getSerializedSize() <= messageBytesMax) {
+                    return message.toByteArray();
+                }
+                onTooLong(message.getSerializedSize());
+            }
         } catch (InvalidProtocolBufferException malformed) {
             onMalformed(String.valueOf(malformed.getMessage()));
-            return;
         }
-        if (message.getSerializedSize() > messageBytesMax) {
-            onTooLong(message.getSerializedSize());
-            return;
-        }
-        if (receiver == null) {
-            new GrpcCall(loop, route.method(), this).start();
-            releaseDrain.run();
-        }
-        Receiver target = receiver;
-        if (target == null) {
-            return;
-        }
-        target.onMessage(message.toByteArray());
-        if (route.takesMany()) {
-            textBytes = 0;
-            memory.giveBack();
-        } else {
-            objects.stop();
-            target.onRequestEnd();
-        }
+        return null;
     }
 
+    /** The parser's reason may quote the whole request. */
     @Override
     public void onMalformed(String reason) {
-        refuse(new GrpcError(GrpcCode.INVALID_ARGUMENT, reason));
+        isFirstMalformed = !isStarted;
+        call.onMalformed(new GrpcError(
+                GrpcCode.INVALID_ARGUMENT, reason.substring(0, Math.min(reason.length(), REASON_CHARS_MAX))));
     }
 
     @Override
     public void onTooLong(int bytes) {
-        refuse(GrpcErrors.messageTooLarge(bytes, messageBytesMax));
-    }
-
-    /** Rejects input that is not a valid message. */
-    private void refuse(GrpcError error) {
-        objects.stop();
-        Receiver target = receiver;
-        if (target != null) {
-            target.onMalformed(error);
-        } else {
-            answer(error.code().httpStatus(), JsonText.error(error));
-        }
+        isFirstMalformed = !isStarted;
+        call.onMalformed(GrpcErrors.messageTooLarge(bytes, messageBytesMax));
     }
 
     @Override
     public void onEnd() {
-        Receiver target = receiver;
-        if (target == null && !route.takesMany()) {
-            onObject("{}");
-        } else if (target == null) {
+        if (isStarted) {
+            call.onRequestEnd();
+        } else if (route.takesMany()) {
             onMalformed("EOF");
         } else {
-            target.onRequestEnd();
+            onObject(ByteString.copyFromUtf8("{}"), 1);
         }
     }
 
@@ -239,22 +240,32 @@ final class JsonTransport implements Transport, Duplex.Listener, JsonObjects.Sin
     }
 
     @Override
+    public Reservation reservation() {
+        return reservation;
+    }
+
+    @Override
     public long progress(boolean awaitsRequest) {
-        return duplex.writesTaken().orElse(Holding.Owner.NOT_WAITING);
+        boolean isArriving = !isStarted || ((objects.heldBytes() > 0 || frameBytes > 0) && !objects.isPaused());
+        return duplex.writesTaken()
+                .orElse((isOver ? isLeftOpen() : isArriving) ? arrivals : Reservation.Owner.NOT_WAITING);
+    }
+
+    /** Whether the response is sent, but the client may keep its side of the stream open. */
+    private boolean isLeftOpen() {
+        return duplex.isClosed() && duplex instanceof Http2Exchange;
     }
 
     @Override
     public void drop() {
-        if (duplex.writesTaken().isPresent()) {
+        if (duplex.writesTaken().isPresent() || isLeftOpen()) {
             duplex.drop();
         }
     }
 
+    /** It has made its call itself. */
     @Override
-    public void receiver(Receiver first) {
-        hasCall = true;
-        receiver = first;
-    }
+    public void receiver(Receiver first) {}
 
     @Override
     public void pause() {
@@ -337,9 +348,8 @@ final class JsonTransport implements Transport, Duplex.Listener, JsonObjects.Sin
 
     /** Holds the first piece back: if it is the only one, the response gets a Content-Length. */
     @Override
-    public void send(ByteBuf piece) {
-        byte[] bytes = ByteBufUtil.getBytes(piece);
-        piece.release();
+    public void send(Piece piece) {
+        byte[] bytes = ByteBufUtil.getBytes(piece.bytes(), 0, piece.ownBytes(), false);
         if (isOver) {
             return;
         }
@@ -378,7 +388,9 @@ final class JsonTransport implements Transport, Duplex.Listener, JsonObjects.Sin
             over();
             channel.end();
         } else {
-            answer(error.code().httpStatus(), route.isStream() ? JsonText.streamError(error) : JsonText.error(error));
+            answer(
+                    error.code().httpStatus(),
+                    route.isStream() && !isFirstMalformed ? JsonText.streamError(error) : JsonText.error(error));
         }
     }
 
@@ -398,34 +410,7 @@ final class JsonTransport implements Transport, Duplex.Listener, JsonObjects.Sin
     }
 
     private void over() {
-        releaseDrain.run();
-        memory.giveBack();
         isOver = true;
         objects.stop();
-    }
-
-    /** Stands for the request while its text is arriving. Otherwise its call tells whether the client has stalled. */
-    private final class Text implements Holding.Owner {
-        @Override
-        public long progress() {
-            boolean isInsideObject = memory.holding().bytes(Budget.ARRIVING) > 0 && !objects.isPaused();
-            return !hasCall || isInsideObject ? textBytes : NOT_WAITING;
-        }
-
-        @Override
-        public boolean isInterruptible() {
-            return !hasCall;
-        }
-
-        @Override
-        public void onReclaimed(Budget largest, Holding.Reason reason) {
-            loop.inbox().execute(() -> {
-                boolean mayBeInTheLog = hasCall && !route.takesMany();
-                if (!mayBeInTheLog) {
-                    refuse(TOO_MANY_REQUESTS);
-                    drop();
-                }
-            });
-        }
     }
 }

@@ -17,7 +17,7 @@ import java.util.List;
  * parsed separately, with empty placeholders for the nested ones.
  */
 final class JsonTxn {
-    private static final ObjectMapper TREES = new ObjectMapper(JsonObjects.JSON.copy());
+    private static final ObjectMapper TREES = new ObjectMapper(JsonCheck.JSON.copy());
     private static final FieldDescriptor NESTED =
             RequestOp.getDescriptor().findFieldByNumber(RequestOp.REQUEST_TXN_FIELD_NUMBER);
 

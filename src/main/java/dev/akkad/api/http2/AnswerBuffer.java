@@ -112,9 +112,9 @@ final class AnswerBuffer {
     }
 
     /** @param frame an encoded message with its prefix */
-    void addAnswer(int streamId, byte[] frame) {
-        ByteBuf buffer = beginAnswer(streamId, frame.length);
-        frameHead(buffer, frame.length, DATA, (byte) 0, streamId);
+    void addAnswer(int streamId, ByteBuf frame) {
+        ByteBuf buffer = beginAnswer(streamId, frame.readableBytes());
+        frameHead(buffer, frame.readableBytes(), DATA, (byte) 0, streamId);
         buffer.writeBytes(frame);
         endAnswer(buffer, streamId);
     }

@@ -46,9 +46,6 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
     private static final AsciiString GRPC = AsciiString.cached("application/grpc");
     private static final long LINGER_MILLIS = 1_000;
 
-    /** The fast path closes a stream at once, so its response waits for the socket in no budget. */
-    private static final int UNCOUNTED_BACKLOG_BYTES = 256 << 10;
-
     private static final int REFUSALS_PER_FLUSH = 128;
 
     /** A client that goes on calling without reading so many is cut off. */
@@ -70,6 +67,9 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
 
     /** The calls that were refused at their headers since the socket last had room. */
     private int unsentRefusals;
+
+    /** The fast path closes a stream at once, so its response counts with the connection. */
+    private boolean hasRoomForUnsent = true;
 
     private boolean isFlushDue;
     private boolean isClosing;
@@ -358,8 +358,8 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
     }
 
     /** The same for a message that is encoded, with its prefix. */
-    boolean answerAtOnce(Http2Stream stream, byte[] frame) {
-        if (!reserveAnswer(stream, frame.length)) {
+    boolean answerAtOnce(Http2Stream stream, ByteBuf frame) {
+        if (!reserveAnswer(stream, frame.readableBytes())) {
             return false;
         }
         answers.addAnswer(stream.id(), frame);
@@ -371,7 +371,8 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
         Http2Connection connection = handler.connection();
         Http2RemoteFlowController windows = handler.encoder().flowController();
         if (!answers.takes(size)
-                || context.channel().bytesBeforeWritable() > UNCOUNTED_BACKLOG_BYTES
+                || !hasRoomForUnsent
+                || context.channel().bytesBeforeWritable() > ClientConnection.ENDED_CALLS_BYTES_MAX
                 || stream.state() != Http2Stream.State.HALF_CLOSED_REMOTE
                 || connection.goAwaySent()
                 || connection.goAwayReceived()
@@ -434,6 +435,7 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
         isFlushDue = false;
         answers.write();
         context.channel().flush();
+        hasRoomForUnsent = client == null || client.countUnsent();
     }
 
     /** Call before the codec writes: buffered frames go first, because they may belong to the same stream. */

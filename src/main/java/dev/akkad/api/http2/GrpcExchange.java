@@ -6,11 +6,13 @@ import dev.akkad.api.call.ClientConnection;
 import dev.akkad.api.call.Deframer;
 import dev.akkad.api.call.Frames;
 import dev.akkad.api.call.GrpcCall;
+import dev.akkad.api.call.Piece;
 import dev.akkad.api.call.RangeSender;
 import dev.akkad.api.call.Remote;
 import dev.akkad.api.call.Transport;
-import dev.akkad.heap.Holding;
+import dev.akkad.heap.Reservation;
 import dev.akkad.machine.request.Response;
+import dev.akkad.net.http.Duplex;
 import dev.akkad.net.http.RoomQueue;
 import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.GrpcError;
@@ -101,6 +103,11 @@ final class GrpcExchange implements Transport, RoomQueue.Waiter {
     }
 
     @Override
+    public boolean sharesValues() {
+        return true;
+    }
+
+    @Override
     public int headBytes() {
         int bytes = 0;
         for (Map.Entry<CharSequence, CharSequence> header : headers) {
@@ -112,7 +119,7 @@ final class GrpcExchange implements Transport, RoomQueue.Waiter {
     @Override
     public long progress(boolean awaitsRequest) {
         if (isGone()) {
-            return Holding.Owner.NOT_WAITING;
+            return Reservation.Owner.NOT_WAITING;
         }
         Http2RemoteFlowController windows = connection.handler().encoder().flowController();
         if (isEndSent || onRoom != null || windows.hasFlowControlled(stream)) {
@@ -121,7 +128,7 @@ final class GrpcExchange implements Transport, RoomQueue.Waiter {
         }
         boolean isInsideMessage = deframer != null && !deframer.isBetweenMessages();
         boolean isSending = stream.state() == Http2Stream.State.OPEN && !isPaused;
-        return isSending && (awaitsRequest || isInsideMessage) ? receivedBytes : Holding.Owner.NOT_WAITING;
+        return isSending && (awaitsRequest || isInsideMessage) ? receivedBytes : Reservation.Owner.NOT_WAITING;
     }
 
     @Override
@@ -156,8 +163,9 @@ final class GrpcExchange implements Transport, RoomQueue.Waiter {
             return size;
         }
         if (isPaused) {
-            held.add(data.retain());
-            receiver.onBuffered(size);
+            // A slice would retain all that was read with it.
+            held.add(Unpooled.copiedBuffer(data));
+            receiver.onBuffered(Duplex.HELD_CHUNK_BYTES + size);
             return 0;
         }
         feed(data);
@@ -231,7 +239,7 @@ final class GrpcExchange implements Transport, RoomQueue.Waiter {
             ByteBuf data = held.remove();
             int size = data.readableBytes();
             if (receiver != null) {
-                receiver.onBuffered(-size);
+                receiver.onBuffered(-Duplex.HELD_CHUNK_BYTES - size);
             }
             try {
                 feed(data);
@@ -278,9 +286,9 @@ final class GrpcExchange implements Transport, RoomQueue.Waiter {
         RangeSender.sendFrame(call, origin, range, this::answerFramed);
     }
 
-    private void answerFramed(byte[] frame) {
-        if (!isGone() && (isHeadSent || !connection.answerAtOnce(stream, frame))) {
-            send(Unpooled.wrappedBuffer(frame));
+    private void answerFramed(Piece frame) {
+        if (!isGone() && (isHeadSent || !connection.answerAtOnce(stream, frame.bytes()))) {
+            send(frame);
             end();
         }
     }
@@ -291,37 +299,42 @@ final class GrpcExchange implements Transport, RoomQueue.Waiter {
             return;
         }
         if (isHeadSent || !connection.answerAtOnce(stream, message)) {
-            send(Frames.of(message));
+            send(Piece.of(message));
             end();
         }
     }
 
     @Override
     public void send(MessageLite message) {
-        send(Frames.encode(message), message.getParserForType());
+        if (AnswerBuffer.fitsFrame(Frames.PREFIX_BYTES + message.getSerializedSize())) {
+            send(Frames.encode(message), message.getParserForType());
+        } else {
+            send(Piece.of(message));
+        }
     }
 
     @Override
     public void send(byte[] frame, Parser<? extends MessageLite> type) {
         if (!isGone() && !(isHeadSent && connection.sendAtOnce(stream, frame))) {
-            send(Unpooled.wrappedBuffer(frame));
+            send(Piece.of(frame));
         }
     }
 
     /** Framed messages, or pieces of one. */
     @Override
-    public void send(ByteBuf data) {
-        if (isGone()) {
-            data.release();
+    public void send(Piece piece) {
+        if (isGone() || receiver == null) {
             return;
         }
+        Runnable onSent = receiver.onUnsent(piece);
         ChannelHandlerContext context = connection.context();
         if (!isHeadSent) {
             isHeadSent = true;
             frames(HEAD, false);
         }
         connection.beforeFrames();
-        var unused = connection.handler().encoder().writeData(context, stream.id(), data, 0, false, promise());
+        ChannelPromise sent = promise().addListener(done -> onSent.run());
+        var unused = connection.handler().encoder().writeData(context, stream.id(), piece.bytes(), 0, false, sent);
         connection.flushSoon();
     }
 

@@ -101,7 +101,7 @@ public final class Metrics {
             families.gauge(
                     "akkad_answer_memory_bytes",
                     "Memory of responses that are being built or that clients have not read yet.",
-                    member.answers().heldBytes());
+                    member.heap().heldBytes(Budget.RESPONSES));
             heap(families, member.heap());
             backup(families, member.diagnosis().backup());
             member.pair().ifPresent(pair -> pair(families, pair.state()));

@@ -17,23 +17,22 @@ final class InnerCalls {
 
     /** Such a request was not executed, and the same one may succeed soon. */
     static boolean isOverload(Outcome outcome) {
-        return outcome instanceof Outcome.Refused refused && refused.error() == EtcdError.TOO_MANY_REQUESTS;
+        return outcome instanceof Outcome.Refused refused
+                && (refused.error() == EtcdError.TOO_MANY_REQUESTS || refused.error() == EtcdError.ANSWERS_TOO_LARGE);
     }
 
     /** @param onDone called on the loop unless the call has ended; a refusal ends it */
     static <T extends Response> void submit(GrpcCall call, Request request, Class<T> type, Consumer<T> onDone) {
-        call.submit(
-                request,
-                outcome -> call.loop().inbox().execute(() -> {
-                    if (call.isEnded()) {
-                        return;
-                    }
-                    call.record().trace().onOutcome(outcome);
-                    if (outcome instanceof Outcome.Done done) {
-                        onDone.accept(type.cast(done.response()));
-                    } else if (outcome instanceof Outcome.Refused refused) {
-                        call.fail(GrpcErrors.textOnly(refused.error().text()));
-                    }
-                }));
+        call.submit(request, call.innerReply(outcome -> {
+            if (call.isEnded()) {
+                return;
+            }
+            call.record().trace().onOutcome(outcome);
+            if (outcome instanceof Outcome.Done done) {
+                onDone.accept(type.cast(done.response()));
+            } else if (outcome instanceof Outcome.Refused refused) {
+                call.fail(GrpcErrors.textOnly(refused.error().text()));
+            }
+        }));
     }
 }

@@ -50,7 +50,7 @@ public final class KeepAliveStream implements GrpcStream {
     @Override
     public void onMessage(byte[] message) throws InvalidProtocolBufferException {
         Slot slot = new Slot(LeaseKeepAliveRequest.parseFrom(message).getID());
-        call.holding().add(Budget.KEEP_ALIVES, SLOT_BYTES);
+        call.reservation().add(Budget.KEEP_ALIVES, SLOT_BYTES);
         slots.add(slot);
         unsubmitted.add(slot);
         call.record().trace().onRenewal(slot.leaseId);
@@ -63,11 +63,11 @@ public final class KeepAliveStream implements GrpcStream {
 
     /** A stream that has been admitted is never refused. While its budget is full, it renews one lease at a time. */
     private void submit() {
-        while (!unsubmitted.isEmpty() && (submitted == 0 || call.holding().hasRoom(Budget.KEEP_ALIVES, SLOT_BYTES))) {
+        while (!unsubmitted.isEmpty()
+                && (submitted == 0 || call.reservation().hasRoom(Budget.KEEP_ALIVES, SLOT_BYTES))) {
             Slot slot = unsubmitted.remove();
             submitted++;
-            call.member()
-                    .keepAlive(slot.leaseId, outcome -> call.loop().inbox().execute(() -> onOutcome(slot, outcome)));
+            call.member().keepAlive(slot.leaseId, call.innerReply(outcome -> onOutcome(slot, outcome)));
         }
     }
 
@@ -89,7 +89,7 @@ public final class KeepAliveStream implements GrpcStream {
                 return;
             }
             slots.remove();
-            call.holding().add(Budget.KEEP_ALIVES, -SLOT_BYTES);
+            call.reservation().add(Budget.KEEP_ALIVES, -SLOT_BYTES);
             call.record().trace().onOutcome(first.outcome);
             send(first.leaseId, first.outcome);
         }

@@ -2,6 +2,8 @@ package dev.akkad.api.service;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.akkad.api.call.GrpcCall;
+import dev.akkad.api.call.Preconditions;
+import dev.akkad.heap.Budget;
 import dev.akkad.heap.ReadPins;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.request.EtcdError;
@@ -25,7 +27,7 @@ public final class KvCalls {
             call.refuse(refusal);
         } else if (!range.getSerializable()
                 && call.loop().member().briefStatus().restricted()) {
-            call.ifPromoted(() -> read(call, range));
+            Preconditions.ifPromoted(call, () -> read(call, range));
         } else {
             read(call, range);
         }
@@ -34,19 +36,23 @@ public final class KvCalls {
     private static void read(GrpcCall call, RangeRequest range) {
         Request.Range request = Requests.of(range).allowingParts();
         if (request.range().isSingle()) {
-            call.submit(request, call.rangeReply(KvCalls::sendRange));
+            call.submit(request, call.reply(KvCalls::sendRange, Response.Range.class));
             return;
         }
         ReadPins.Pin pin = call.loop().member().pin(request);
         call.onEnd(pin::close);
-        call.submit(request, call.rangeReply((same, response) -> {
-            if (response.parts().isEmpty()) {
-                pin.close();
-            } else {
-                pin.hold(response.parts().request().revision());
-            }
-            sendRange(call, response);
-        }));
+        call.submit(
+                request,
+                call.reply(
+                        (same, response) -> {
+                            if (response.parts().isEmpty()) {
+                                pin.close();
+                            } else {
+                                pin.hold(response.parts().request().revision());
+                            }
+                            sendRange(call, response);
+                        },
+                        Response.Range.class));
     }
 
     private static void sendRange(GrpcCall call, Response.Range range) {
@@ -59,7 +65,7 @@ public final class KvCalls {
 
     public static void deleteRange(GrpcCall call, byte[] message) throws InvalidProtocolBufferException {
         DeleteRangeRequest delete = DeleteRangeRequest.parseFrom(message);
-        if (delete.getPrevKv() && call.loop().member().answers().isFull()) {
+        if (delete.getPrevKv() && areResponsesFull(call)) {
             call.refuse(EtcdError.ANSWERS_TOO_LARGE); // after the delete it would be too late
         } else {
             submit(call, Requests.of(delete));
@@ -68,15 +74,11 @@ public final class KvCalls {
 
     public static void txn(GrpcCall call, byte[] message) throws InvalidProtocolBufferException {
         TxnRequest txn = Requests.txn(message);
-        if (txn == null) {
-            call.refuse(EtcdError.TOO_MANY_OPS);
-            return;
-        }
+
         EtcdError refusal = Requests.refusal(txn);
         if (refusal != null) {
             call.refuse(refusal);
-        } else if (Requests.mayReturnManyKeys(txn)
-                && call.loop().member().answers().isFull()) {
+        } else if (Requests.mayReturnManyKeys(txn) && areResponsesFull(call)) {
             call.refuse(EtcdError.ANSWERS_TOO_LARGE);
         } else {
             Request request = Requests.of(txn);
@@ -85,6 +87,10 @@ public final class KvCalls {
             }
             submit(call, request);
         }
+    }
+
+    private static boolean areResponsesFull(GrpcCall call) {
+        return !call.loop().member().heap().hasRoom(Budget.RESPONSES, 1);
     }
 
     public static void compact(GrpcCall call, byte[] message) throws InvalidProtocolBufferException {

@@ -1,28 +1,35 @@
 package dev.akkad.api.service;
 
-import dev.akkad.api.call.Loop;
+import dev.akkad.api.call.GrpcCall;
+import dev.akkad.heap.WatchMemory;
 import dev.akkad.machine.request.EtcdError;
-import dev.akkad.member.MemberAccess;
 import dev.akkad.member.WatchListener;
 import dev.akkad.member.WatchStream;
+import dev.akkad.mvcc.Event;
 import dev.akkad.mvcc.KeyRange;
+import dev.akkad.wire.pb.etcdserverpb.WatchResponse;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An internal watch for locks and elections. Responses arrive on the loop one at a time, each after {@link #next}, and
+ * An internal watch for locks and elections. Events arrive on the loop one at a time, each after {@link #next}, and
  * none after {@link #close}.
  */
 final class LoopWatch implements WatchListener {
-    private final Loop loop;
+    private final GrpcCall call;
+    private final WatchMemory.Share memory;
+    private final WatchCredit credit;
     private final Watcher watcher;
     private @Nullable WatchStream session;
-    /** The credit used by the response being processed. */
-    private int owedCredit;
+
+    /** The response whose events are being passed on, and the place of the next. */
+    private @Nullable WatchResponse current;
+
+    private int nextEvent;
 
     /** Called on the loop. */
     interface Watcher {
-        /** At least one event. */
-        void onEvents(WatchResponse response);
+        /** @param revision for the header */
+        void onEvent(Event event, long revision);
 
         /** The watch closed because of a compaction or a dead session. Read the keys to catch up. */
         void onBroken();
@@ -31,17 +38,18 @@ final class LoopWatch implements WatchListener {
         void onRefused(String reason);
     }
 
-    private LoopWatch(Loop loop, Watcher watcher) {
-        this.loop = loop;
+    private LoopWatch(GrpcCall call, WatchMemory.Share memory, Watcher watcher) {
+        this.call = call;
+        this.memory = memory;
+        this.credit = new WatchCredit(call, memory, 1);
         this.watcher = watcher;
     }
 
-    /** @param member with the client's permissions */
-    static LoopWatch open(Loop loop, MemberAccess member, WatchStream.Create create, Watcher watcher) {
-        LoopWatch watch = new LoopWatch(loop, watcher);
-        WatchStream session = member.openWatch(watch);
+    static LoopWatch open(GrpcCall call, WatchMemory.Share memory, WatchStream.Create create, Watcher watcher) {
+        LoopWatch watch = new LoopWatch(call, memory, watcher);
+        WatchStream session = call.member().openWatch(watch);
         watch.session = session;
-        session.request(1);
+        watch.credit.grant(session, 1);
         session.create(create);
         return watch;
     }
@@ -62,30 +70,49 @@ final class LoopWatch implements WatchListener {
         return new WatchStream.Create(0, range, startRevision, false, noPut, noDelete, false, false);
     }
 
-    /** Requests the next response. */
+    /** Passes on the next event, as soon as there is one and the client has room. */
     void next() {
-        if (session != null) {
-            int returned = owedCredit;
-            owedCredit = 0;
-            session.request(returned);
+        if (session == null || current == null || !credit.hasRoomOrAwait(this::next)) {
+            return;
         }
+        if (nextEvent < current.events().size()) {
+            watcher.onEvent(current.events().get(nextEvent++).event(), current.revision());
+        } else {
+            int cost = credit.onSent(current);
+            current = null;
+            credit.grant(session, cost);
+        }
+    }
+
+    /** The same for the last event once more. */
+    void repeat() {
+        nextEvent--;
+        next();
+    }
+
+    @Override
+    public WatchMemory.Share memory() {
+        return memory;
     }
 
     void close() {
         if (session != null) {
             session.close();
             session = null;
+            current = null;
+            credit.close();
         }
     }
 
     @Override
     public void onResponse(WatchResponse response) {
-        loop.inbox().execute(() -> take(response));
+        credit.onResponse(response);
+        call.loop().inbox().execute(() -> take(response));
     }
 
     @Override
     public void onError(EtcdError error) {
-        loop.inbox().execute(this::onSessionDied);
+        call.loop().inbox().execute(this::onSessionDied);
     }
 
     private void onSessionDied() {
@@ -99,13 +126,10 @@ final class LoopWatch implements WatchListener {
         if (session == null) {
             return;
         }
-        owedCredit += response.credit();
         if (!response.canceled()) {
-            if (response.events().isEmpty()) {
-                next();
-            } else {
-                watcher.onEvents(response);
-            }
+            current = response;
+            nextEvent = 0;
+            next();
             return;
         }
         close();

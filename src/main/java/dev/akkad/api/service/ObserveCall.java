@@ -4,11 +4,12 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.akkad.api.call.GrpcCall;
 import dev.akkad.api.limit.ClientLimits;
 import dev.akkad.api.limit.Demand;
+import dev.akkad.base.Bytes;
+import dev.akkad.heap.WatchMemory;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Response;
-import dev.akkad.member.WatchListener.WatchEvent;
-import dev.akkad.member.WatchListener.WatchResponse;
+import dev.akkad.member.WatchStream;
 import dev.akkad.mvcc.Event;
 import dev.akkad.mvcc.KeyRange;
 import dev.akkad.mvcc.KeyValue;
@@ -16,6 +17,7 @@ import dev.akkad.wire.GrpcErrors;
 import dev.akkad.wire.KeyValues;
 import dev.akkad.wire.pb.v3electionpb.LeaderRequest;
 import dev.akkad.wire.pb.v3electionpb.LeaderResponse;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,16 +30,20 @@ import org.jspecify.annotations.Nullable;
 public final class ObserveCall implements LoopWatch.Watcher {
     private final GrpcCall call;
     private final CandidateQueue queue;
+    private final WatchMemory.Share memory;
     private boolean hasLeader;
     /** Changes up to this revision have been sent. */
     private long sentRevision;
 
+    /** Without its value, which would stay in memory for as long as the call. */
     private @Nullable KeyValue lastSent;
+
     private @Nullable LoopWatch watch;
 
     private ObserveCall(GrpcCall call, CandidateQueue queue) {
         this.call = call;
         this.queue = queue;
+        this.memory = call.loop().member().heap().watches().of(call.reservation());
     }
 
     public static void open(GrpcCall call, byte[] message) throws InvalidProtocolBufferException {
@@ -60,10 +66,7 @@ public final class ObserveCall implements LoopWatch.Watcher {
     }
 
     private void readLeader(long revision) {
-        call.member()
-                .submit(
-                        queue.oldest(revision),
-                        outcome -> call.loop().inbox().execute(() -> onRead(revision, outcome)));
+        call.member().submit(queue.oldest(revision), call.innerReply(outcome -> onRead(revision, outcome)));
     }
 
     private void onRead(long revision, Outcome outcome) {
@@ -77,8 +80,7 @@ public final class ObserveCall implements LoopWatch.Watcher {
             if (hasLeader) {
                 onLeader(range.kvs().get(0));
             } else {
-                follow(LoopWatch.open(
-                        call.loop(), call.member(), LoopWatch.puts(queue.keys(), sentRevision + 1), this));
+                follow(LoopWatch.puts(queue.keys(), sentRevision + 1));
             }
         } else if (InnerCalls.isOverload(outcome)) {
             call.loop().after(InnerCalls.OVERLOAD_PAUSE_MILLIS, () -> readLeader(revision));
@@ -97,35 +99,34 @@ public final class ObserveCall implements LoopWatch.Watcher {
 
     private void onLeader(KeyValue leader) {
         // A read after a broken watch may find the leader that was already sent.
-        if (!leader.equals(lastSent)) {
-            send(leader, sentRevision);
+        if (!withoutValue(leader).equals(lastSent)) {
+            send(leader, response(leader, sentRevision));
         }
-        KeyRange seat = KeyRange.single(leader.key());
-        whenWritable(() ->
-                follow(LoopWatch.open(call.loop(), call.member(), LoopWatch.changes(seat, sentRevision + 1), this)));
+        follow(LoopWatch.changes(KeyRange.single(leader.key()), sentRevision + 1));
     }
 
-    private void follow(LoopWatch opened) {
-        watch = opened;
+    private void follow(WatchStream.Create changes) {
+        if (!call.isEnded()) {
+            watch = LoopWatch.open(call, memory, changes, this);
+        }
     }
 
     @Override
-    public void onEvents(WatchResponse response) {
-        for (WatchEvent event : response.events()) {
-            sentRevision = event.event().revision().main();
-            if (!hasLeader || event.event().type() == Event.Type.DELETE) {
-                closeWatch();
-                readLeader(sentRevision);
-                return;
-            }
-            send(event.event().kv(), response.revision());
+    public void onEvent(Event event, long revision) {
+        if (!hasLeader || event.type() == Event.Type.DELETE) {
+            sentRevision = event.revision().main();
+            closeWatch();
+            readLeader(sentRevision);
+            return;
         }
-        whenWritable(this::next);
-    }
-
-    private void next() {
-        if (watch != null) {
-            watch.next();
+        LoopWatch source = Objects.requireNonNull(watch);
+        LeaderResponse response = response(event.kv(), revision);
+        if (call.hasRoomToSend(response)) {
+            sentRevision = event.revision().main();
+            send(event.kv(), response);
+            call.loop().inbox().execute(source::next);
+        } else {
+            call.loop().after(InnerCalls.OVERLOAD_PAUSE_MILLIS, source::repeat);
         }
     }
 
@@ -139,20 +140,20 @@ public final class ObserveCall implements LoopWatch.Watcher {
         call.fail(GrpcErrors.textOnly(reason));
     }
 
-    private void send(KeyValue leader, long revision) {
-        lastSent = leader;
-        call.send(LeaderResponse.newBuilder()
+    private LeaderResponse response(KeyValue leader, long revision) {
+        return LeaderResponse.newBuilder()
                 .setHeader(Origins.of(call).header(revision))
                 .setKv(KeyValues.proto(leader))
-                .build());
+                .build();
     }
 
-    private void whenWritable(Runnable task) {
-        if (call.isWritable()) {
-            task.run();
-        } else {
-            call.onWritable(task);
-        }
+    private void send(KeyValue leader, LeaderResponse response) {
+        lastSent = withoutValue(leader);
+        call.send(response);
+    }
+
+    private static KeyValue withoutValue(KeyValue kv) {
+        return new KeyValue(kv.key(), kv.createRevision(), kv.modRevision(), kv.version(), Bytes.EMPTY, kv.lease());
     }
 
     private void closeWatch() {

@@ -3,15 +3,12 @@ package dev.akkad.api.service;
 import static dev.akkad.base.Checks.check;
 
 import dev.akkad.api.call.GrpcCall;
-import dev.akkad.api.call.Loop;
 import dev.akkad.base.Bytes;
+import dev.akkad.heap.WatchMemory;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
-import dev.akkad.member.MemberAccess;
-import dev.akkad.member.WatchListener.WatchEvent;
-import dev.akkad.member.WatchListener.WatchResponse;
 import dev.akkad.mvcc.Event;
 import dev.akkad.mvcc.KeyRange;
 import dev.akkad.mvcc.KeyValue;
@@ -19,7 +16,6 @@ import dev.akkad.wire.GrpcError;
 import dev.akkad.wire.GrpcErrors;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,11 +46,10 @@ final class QueueSeat implements LoopWatch.Watcher {
     /** Without a leader each try takes a full request time-out; after the last, lease expiry cleans up. */
     private static final int LEAVE_TRIES_MAX = 5;
 
-    private final Loop loop;
-    private final Supplier<MemberAccess> member;
+    private final GrpcCall call;
     private final Candidacy candidacy;
     private final Listener listener;
-    private final Runnable onWaiting;
+
     private long lease;
     private boolean leaseIsOurs;
     private Bytes key = Bytes.EMPTY;
@@ -89,18 +84,15 @@ final class QueueSeat implements LoopWatch.Watcher {
         void onRefused(GrpcError error);
     }
 
-    private QueueSeat(
-            Loop loop, Supplier<MemberAccess> member, Candidacy candidacy, Listener listener, Runnable onWaiting) {
-        this.loop = loop;
-        this.member = member;
+    private QueueSeat(GrpcCall call, Candidacy candidacy, Listener listener) {
+        this.call = call;
         this.candidacy = candidacy;
         this.listener = listener;
-        this.onWaiting = onWaiting;
     }
 
     static QueueSeat take(GrpcCall call, Candidacy candidacy, Listener listener) {
         call.record().onKey(candidacy.queue().keys().key());
-        QueueSeat seat = new QueueSeat(call.loop(), call::member, candidacy, listener, call::excludeFromDrain);
+        QueueSeat seat = new QueueSeat(call, candidacy, listener);
         if (candidacy.lease() == 0) {
             seat.submit(new Request.LeaseGrant(0, FRESH_LEASE_TTL_SECONDS), Response.LeaseGrant.class, seat::onGranted);
         } else {
@@ -191,9 +183,11 @@ final class QueueSeat implements LoopWatch.Watcher {
         if (own.isEmpty() || own.get(0).createRevision() != createRevision) {
             refuse(candidacy.kind().lost());
         } else if (!before.isEmpty()) {
-            onWaiting.run();
+            call.excludeFromDrain();
             KeyRange right = KeyRange.single(before.get(0).key());
-            watch = LoopWatch.open(loop, member.get(), LoopWatch.deletes(right, answer.revision() + 1), this);
+            // It waits for one event without a value, so a lock need not wait for the budget of slow watchers.
+            watch = LoopWatch.open(
+                    call, WatchMemory.unlimited(), LoopWatch.deletes(right, answer.revision() + 1), this);
         } else if (own.get(0).modRevision() == writeRevision) {
             hold(answer.revision());
         } else {
@@ -203,12 +197,8 @@ final class QueueSeat implements LoopWatch.Watcher {
 
     /** The predecessor's seat was deleted; older ones may remain. */
     @Override
-    public void onEvents(WatchResponse response) {
-        boolean left = false;
-        for (WatchEvent event : response.events()) {
-            left |= event.event().type() == Event.Type.DELETE;
-        }
-        check(left, "a watch for deletes delivered no delete: %s", response);
+    public void onEvent(Event event, long revision) {
+        check(event.type() == Event.Type.DELETE, "a watch for deletes delivered no delete: %s", event);
         closeWatch();
         readPredecessor();
     }
@@ -260,16 +250,14 @@ final class QueueSeat implements LoopWatch.Watcher {
 
     /** Both requests are safe to repeat: neither affects a seat that another call has written since. */
     private void submitWithRetries(Request request, int tries) {
-        member.get().submit(request, outcome -> {
-            if (InnerCalls.isOverload(
-                    outcome)) { // An abandoned seat would block the queue for as long as its lease is kept alive.
-                loop.inbox()
-                        .execute(() ->
-                                loop.after(InnerCalls.OVERLOAD_PAUSE_MILLIS, () -> submitWithRetries(request, tries)));
+        call.member().submit(request, call.innerReply(outcome -> {
+            if (InnerCalls.isOverload(outcome)) {
+                // An abandoned seat would block the queue for as long as its lease is kept alive.
+                call.loop().after(InnerCalls.OVERLOAD_PAUSE_MILLIS, () -> submitWithRetries(request, tries));
             } else if (tries > 1 && outcome instanceof Outcome.Refused refused && isTransient(refused.error())) {
                 submitWithRetries(request, tries - 1);
             }
-        });
+        }));
     }
 
     private static boolean isTransient(EtcdError error) {
@@ -278,24 +266,19 @@ final class QueueSeat implements LoopWatch.Watcher {
     }
 
     private <T extends Response> void submit(Request request, Class<T> type, Consumer<T> onDone) {
-        member.get()
-                .submit(
-                        request,
-                        outcome -> loop.inbox().execute(() -> {
-                            if (outcome instanceof Outcome.Done done) {
-                                onDone.accept(type.cast(done.response()));
-                            } else if (InnerCalls.isOverload(outcome)
-                                    && createRevision != 0
-                                    && !over) { // A candidate keeps its place.
-                                loop.after(InnerCalls.OVERLOAD_PAUSE_MILLIS, () -> {
-                                    if (!over) {
-                                        submit(request, type, onDone);
-                                    }
-                                });
-                            } else if (outcome instanceof Outcome.Refused refused) {
-                                onRefused(refused.error());
-                            }
-                        }));
+        call.member().submit(request, call.innerReply(outcome -> {
+            if (outcome instanceof Outcome.Done done) {
+                onDone.accept(type.cast(done.response()));
+            } else if (InnerCalls.isOverload(outcome) && createRevision != 0 && !over) { // A candidate keeps its place.
+                call.loop().after(InnerCalls.OVERLOAD_PAUSE_MILLIS, () -> {
+                    if (!over) {
+                        submit(request, type, onDone);
+                    }
+                });
+            } else if (outcome instanceof Outcome.Refused refused) {
+                onRefused(refused.error());
+            }
+        }));
     }
 
     private void onRefused(EtcdError error) {

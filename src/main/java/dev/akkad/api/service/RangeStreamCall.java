@@ -13,7 +13,6 @@ import dev.akkad.wire.Requests;
 import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
 import dev.akkad.wire.pb.etcdserverpb.RangeResponse;
 import dev.akkad.wire.pb.etcdserverpb.RangeStreamResponse;
-import java.util.function.BiConsumer;
 
 /**
  * {@code KV/RangeStream}: one range in parts, sent as fast as the client reads.
@@ -81,8 +80,7 @@ public final class RangeStreamCall {
                 !isFirst || whole.serializable(),
                 options,
                 isFirst ? Request.Delivery.WHOLE : Request.Delivery.PAGE);
-        BiConsumer<GrpcCall, Response.Range> onRead = (same, range) -> onPart(range);
-        call.submit(part, isFirst ? call.rangeReply(onRead) : call.pageReply(onRead));
+        call.submit(part, call.reply((same, range) -> onPart(range), Response.Range.class));
     }
 
     private void onPart(Response.Range part) {
@@ -110,15 +108,10 @@ public final class RangeStreamCall {
         nextKey = part.kvs().get(part.kvs().size() - 1).key().successor();
         adaptTo(message.getSerializedSize());
         if (call.isWritable()) {
-            goOn();
+            readNext();
         } else {
-            call.onWritable(this::goOn);
+            call.onWritable(this::readNext);
         }
-    }
-
-    private void goOn() {
-        call.releaseMemory();
-        readNext();
     }
 
     private void adaptTo(int partBytes) {

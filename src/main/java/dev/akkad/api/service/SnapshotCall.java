@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.akkad.api.call.GrpcCall;
 import dev.akkad.base.Bytes;
-import dev.akkad.heap.Holding;
+import dev.akkad.heap.Reservation;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Response;
 import dev.akkad.member.SnapshotStream;
@@ -82,8 +82,8 @@ public final class SnapshotCall implements SnapshotStreamListener {
     }
 
     @Override
-    public Holding memory() {
-        return call.holding();
+    public Reservation memory() {
+        return call.reservation();
     }
 
     @Override

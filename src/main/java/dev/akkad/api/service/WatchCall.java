@@ -64,7 +64,7 @@ public final class WatchCall implements GrpcStream, WatchListener {
     private final OpenWatches watches;
     private final WatchSendMeter meter;
     private final WatchMemory.Share memory;
-    private final WatchBacklog backlog;
+    private final WatchCredit credit;
     private final String client;
     private final boolean wantsBatches;
     private final WatchPace pace = new WatchPace();
@@ -82,7 +82,7 @@ public final class WatchCall implements GrpcStream, WatchListener {
     private boolean isHalfClosed;
     private boolean isInputPaused;
     private boolean isPaused;
-    private int heldCredit;
+
     private boolean awaitsLimit;
     private int limitRetries;
 
@@ -97,8 +97,8 @@ public final class WatchCall implements GrpcStream, WatchListener {
         String name = call.record().client();
         String remote = call.record().remote();
         this.client = remote.contains(name) ? remote : name + " at " + remote;
-        this.memory = call.loop().member().heap().watches().of(call.holding());
-        this.backlog = new WatchBacklog(call, memory);
+        this.memory = call.loop().member().heap().watches().of(call.reservation());
+        this.credit = new WatchCredit(call, memory, CREDIT);
         this.watches = new OpenWatches(call, memory);
         this.wantsBatches = "true".equals(call.header("akkad-watch-batches"));
         this.meter = new WatchSendMeter(call.loop().member().meters().watches());
@@ -112,7 +112,7 @@ public final class WatchCall implements GrpcStream, WatchListener {
         if (open == null) {
             open = call.member().openWatch(this);
             session = open;
-            open.request(CREDIT);
+            credit.grant(open, CREDIT);
         }
         return open;
     }
@@ -214,7 +214,7 @@ public final class WatchCall implements GrpcStream, WatchListener {
 
     @Override
     public void onResponse(WatchResponse response) {
-        backlog.onResponse(response);
+        credit.onResponse(response);
         if (addArrived(response)) {
             long sinceNanos = System.nanoTime();
             call.loop().inbox().execute(() -> onArrived(sinceNanos));
@@ -291,16 +291,16 @@ public final class WatchCall implements GrpcStream, WatchListener {
         while (large == null
                 && !waiting.isEmpty()
                 && call.isWritable()
-                && backlog.admits(waiting.element().frameBytes())
+                && credit.admits(waiting.element().frameBytes())
                 && passes(waiting.element(), frames)) {
             send(waiting.remove(), frames);
         }
         call.record().account();
         endIfDead();
-        if (large != null && large.isReading() || !backlog.hasRoomOrAwait(this::flush)) {
+        if (large != null && large.isReading() || !credit.hasRoomOrAwait(this::flush)) {
             return;
         }
-        if (large != null && backlog.admits(UnreadEvents.PART_BYTES)) {
+        if (large != null && credit.admits(UnreadEvents.PART_BYTES)) {
             large.sendNext(this::flush);
         } else if (large != null || !waiting.isEmpty()) {
             awaitLimit();
@@ -343,7 +343,7 @@ public final class WatchCall implements GrpcStream, WatchListener {
     }
 
     private int returnableCredit() {
-        return heldCredit - (CREDIT - creditMax());
+        return credit.unspent() - (CREDIT - creditMax());
     }
 
     private void returnCredit() {
@@ -354,9 +354,7 @@ public final class WatchCall implements GrpcStream, WatchListener {
                 flush();
             });
         } else {
-            int returned = returnableCredit();
-            heldCredit -= returned;
-            session().request(returned);
+            credit.grant(session(), returnableCredit());
         }
     }
 
@@ -371,11 +369,8 @@ public final class WatchCall implements GrpcStream, WatchListener {
         } else {
             large = new LargeRevisionSender(call, next.response(), rest);
         }
-        backlog.onSent(next.response());
+        pace.onSent(next.response(), credit.onSent(next.response()));
         meter.onSent(next.response(), next.handOverNanos() + System.nanoTime() - beginNanos);
-        int credit = next.response().credit();
-        heldCredit += credit;
-        pace.onSent(next.response(), credit);
     }
 
     /** A client that has half-closed its stream still receives events. */
@@ -402,7 +397,7 @@ public final class WatchCall implements GrpcStream, WatchListener {
             session.close();
         }
         watches.close();
-        backlog.close();
+        credit.close();
         memory.close();
         waiting.clear();
     }

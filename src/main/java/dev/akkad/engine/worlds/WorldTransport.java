@@ -4,13 +4,13 @@ import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import dev.akkad.api.call.Frames;
 import dev.akkad.api.call.GrpcCall;
+import dev.akkad.api.call.Piece;
 import dev.akkad.api.call.RangeSender;
 import dev.akkad.api.call.Transport;
 import dev.akkad.machine.request.Response;
 import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.GrpcError;
 import dev.akkad.wire.Origin;
-import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayDeque;
@@ -100,7 +100,7 @@ final class WorldTransport implements Transport {
     @Override
     public void answer(GrpcCall call, Origin origin, Response.Range range) {
         RangeSender.sendFrame(call, origin, range, frame -> {
-            pieces.writeBytes(frame);
+            send(frame);
             end();
         });
     }
@@ -111,9 +111,8 @@ final class WorldTransport implements Transport {
     }
 
     @Override
-    public void send(ByteBuf piece) {
-        pieces.writeBytes(ByteBufUtil.getBytes(piece));
-        piece.release();
+    public void send(Piece piece) {
+        pieces.writeBytes(ByteBufUtil.getBytes(piece.bytes()));
     }
 
     @Override

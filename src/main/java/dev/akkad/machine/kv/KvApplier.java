@@ -44,7 +44,7 @@ public final class KvApplier {
 
     /** Reserves memory for a key-value. Once that fails, the whole response is abandoned and nothing more is read. */
     private boolean reserve(KeyValue kv) {
-        if (!budget.take(ReadBudget.bytes(kv))) {
+        if (!budget.take(kv)) {
             abandonResponse();
         }
         return !isOverBudget;

@@ -201,7 +201,7 @@ final class RangeReader {
             if (kv == null) {
                 continue;
             }
-            if (!budget.take(ReadBudget.bytes(kv))) {
+            if (!budget.take(kv)) {
                 return null;
             }
             kvs.add(kv);

@@ -1,6 +1,7 @@
 package dev.akkad.machine.kv;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.base.SizeLimits;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.RangeParts;
 import dev.akkad.machine.request.Request;
@@ -72,16 +73,19 @@ final class RangeWalk {
                 keyspace.recentLists().find(request.range().key());
         scan(version -> {
             long before = kvs.heldBytes();
+            Bytes stored = null;
             if (options.keysOnly()) {
                 kvs.add(KeyValueCodec.encode(RangeReader.withoutValue(version)));
             } else {
                 Bytes shared = previous.get(version.revision());
-                Bytes stored = shared != null ? shared : keyspace.stored(version);
+                stored = shared != null ? shared : keyspace.stored(version);
                 if (stored != null) { // else a compaction has removed it, and the read will be repeated
                     kvs.add(version.revision(), stored);
                 }
             }
-            isRefused = !budget.take(kvs.heldBytes() - before);
+            isRefused = !(stored != null && stored.length() > SizeLimits.COPIED_VALUE_BYTES_MAX
+                    ? budget.take(KeyValueCodec.decode(stored))
+                    : budget.take(kvs.heldBytes() - before));
             return !isRefused && kvs.heldBytes() < bytesMax;
         });
 

@@ -1,8 +1,6 @@
 package dev.akkad.machine.kv;
 
 import dev.akkad.mvcc.KeyValue;
-import dev.akkad.mvcc.StoredKeyValues;
-import java.util.List;
 
 /** The memory budget of a response, so that a few large ranges cannot exhaust the heap. */
 public interface ReadBudget {
@@ -34,23 +32,16 @@ public interface ReadBudget {
     /** Reserves memory. @return false if not enough is left; the read then fails */
     boolean take(long bytes);
 
+    /** The same for a key-value that has been loaded. Other responses may hold its value already. */
+    default boolean take(KeyValue kv) {
+        return take(bytes(kv));
+    }
+
     /** Releases everything reserved so far. */
     void giveBack();
 
     /** The approximate heap size of a key-value in a response. */
     static long bytes(KeyValue kv) {
         return OBJECT_BYTES + kv.key().length() + kv.value().length();
-    }
-
-    /** The approximate heap size of a response's key-values. */
-    static long bytes(List<KeyValue> kvs) {
-        if (kvs instanceof StoredKeyValues stored) {
-            return stored.heldBytes();
-        }
-        long sum = 0;
-        for (KeyValue kv : kvs) {
-            sum += bytes(kv);
-        }
-        return sum;
     }
 }

@@ -31,13 +31,16 @@ final class AnswerBatch implements AutoCloseable {
         if (!inFlight.pending.isWanted(id)) {
             return ReadBudget.NOBODY;
         }
-        ReadBudget budget = inFlight.answers.loan(request);
+        ReadBudget budget = inFlight.pending.budget(id, request);
         budgets.add(budget);
         return budget;
     }
 
+    /** Keeps only what a call of this member has paid for. */
     void add(long id, Applied applied) {
-        answers.add(new Answer(id, applied.abridged()));
+        if (inFlight.pending.isWaiting(id)) {
+            answers.add(new Answer(id, applied.abridged()));
+        }
     }
 
     void send() {

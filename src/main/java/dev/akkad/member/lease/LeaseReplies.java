@@ -8,6 +8,7 @@ import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Protocol;
 import dev.akkad.machine.request.Response;
+import dev.akkad.member.ResponseBudget;
 import dev.akkad.member.codec.PeerMessage;
 import dev.akkad.member.protocol.LeaseCommand;
 import dev.akkad.member.protocol.LeaseCommand.KeepAlive;
@@ -48,7 +49,7 @@ final class LeaseReplies {
             timeToLive(from, query, remaining, granted, List.of());
         } else if (machine.isReleased()) {
             refuse(from, query, EtcdError.TIMEOUT);
-        } else if (inFlight.answers.hasRoomFor(machine.leaseKeys(query.leaseId()))) {
+        } else if (hasRoomFor(query, machine.leaseKeys(query.leaseId()))) {
             timeToLive(from, query, remaining, granted, List.copyOf(machine.leaseKeys(query.leaseId())));
         } else {
             refuse(from, query, EtcdError.ANSWERS_TOO_LARGE);
@@ -62,6 +63,13 @@ final class LeaseReplies {
         } else {
             messages.send(from, new PeerMessage.TimeToLiveResponse(query.id(), true, remaining, granted, keys));
         }
+    }
+
+    private boolean hasRoomFor(TimeToLive query, Iterable<Bytes> keys) {
+        ResponseBudget budget = inFlight.pending.budget(query.id(), null);
+        boolean hasRoom = budget.takeEach(keys, Bytes::length);
+        budget.giveBack(); // The recipient reserves what it retains.
+        return hasRoom;
     }
 
     void leases(LeaseCommand.ListLeases query, List<Long> ids) {

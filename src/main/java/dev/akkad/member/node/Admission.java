@@ -1,6 +1,7 @@
 package dev.akkad.member.node;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.heap.Reservation;
 import dev.akkad.machine.Applied;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.request.EtcdError;
@@ -20,6 +21,7 @@ import dev.akkad.member.state.RaftState;
 import dev.akkad.wire.EntryCodec;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Admits a write to the intake of proposals, or refuses it: for overload, for lack of space or heap, or because a peer
@@ -139,6 +141,11 @@ final class Admission {
         @Override
         public boolean isWanted() {
             return reply.isWanted();
+        }
+
+        @Override
+        public @Nullable Reservation reservation() {
+            return reply.reservation();
         }
     }
 

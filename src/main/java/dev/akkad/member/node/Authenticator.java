@@ -82,7 +82,7 @@ final class Authenticator {
     /** The state machine would acknowledge a password for a user who takes none, and drop it. */
     void changePassword(Credentials caller, String name, String password, Reply<Outcome> reply) {
         // The user may just have been added through another member.
-        node.linearize(outcome -> {
+        node.linearize(reply.via(outcome -> {
             Machine machine = node.machine();
             User user = machine == null ? null : machine.accounts().user(name);
             if (!(outcome instanceof Outcome.Done)) {
@@ -95,7 +95,7 @@ final class Authenticator {
                         reply,
                         hash -> node.submit(caller, new AuthRequest.UserChangePassword(name, hash), reply));
             }
-        });
+        }));
     }
 
     private void hash(String password, Reply<Outcome> reply, Reply<Bytes> then) {
@@ -114,13 +114,13 @@ final class Authenticator {
 
     void authenticate(String name, String password, Reply<Outcome> reply) {
         // The user may just have been added, or its password changed, through another member.
-        node.linearize(outcome -> {
+        node.linearize(reply.via(outcome -> {
             if (outcome instanceof Outcome.Done) {
                 compare(name, cut(password), TRIES_MAX, reply);
             } else {
                 reply.complete(outcome);
             }
-        });
+        }));
     }
 
     private void compare(String name, String password, int tries, Reply<Outcome> reply) {

@@ -115,10 +115,10 @@ final class AuthorizedMember implements MemberAccess {
 
     /** Authorizes the response instead of the request, because only the response shows which keys it reveals. */
     private Reply<Outcome> authorizingResponse(Principal principal, Reply<Outcome> reply) {
-        return outcome -> {
+        return reply.via(outcome -> {
             EtcdError refusal = outcome instanceof Outcome.Done done ? refusal(principal, done.response()) : null;
             reply.complete(refusal == null ? outcome : new Outcome.Refused(refusal));
-        };
+        });
     }
 
     private @Nullable EtcdError refusal(Principal principal, Response response) {

@@ -16,7 +16,6 @@ import dev.akkad.machine.request.Principal;
 import dev.akkad.machine.request.Privilege;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
-import dev.akkad.member.AnswerMemory;
 import dev.akkad.member.BriefStatus;
 import dev.akkad.member.Diagnosis;
 import dev.akkad.member.InitialAuthState;
@@ -261,13 +260,13 @@ public final class MemberNode implements Member {
         if (machine() == null) {
             whenOpen(caller, null, reply, () -> identified(caller, reply, then));
         } else if (isAhead(caller)) {
-            linearize(outcome -> {
+            linearize(reply.via(outcome -> {
                 if (outcome instanceof Outcome.Done) {
                     identifiedNow(caller, reply, then);
                 } else {
                     reply.complete(outcome);
                 }
-            });
+            }));
         } else {
             identifiedNow(caller, reply, then);
         }
@@ -359,15 +358,15 @@ public final class MemberNode implements Member {
 
     /** etcd sends auth reads through its log, so without a leader they fail with the same error as writes. */
     private Reply<Outcome> endingAsProposal(Reply<Outcome> reply) {
-        return outcome -> reply.complete(
+        return reply.via(outcome -> reply.complete(
                 outcome.equals(new Outcome.Refused(EtcdError.TIMEOUT))
                                 && raftState.view().leader() == 0
                         ? new Outcome.Refused(EtcdError.DEADLINE_EXCEEDED)
-                        : outcome);
+                        : outcome));
     }
 
     private void read(Credentials caller, Request request, Reply<Outcome> reply) {
-        PendingRequests.Waiting waiting = waiting(PendingRequests.Kind.READ, PendingRead.heapBytes(request), reply);
+        PendingRequests.Waiting waiting = waiting(PendingRequests.Kind.READ, reply);
         long id = inFlight.admit(PendingRead.continuesList(request) ? waiting.paced() : waiting);
         if (id == 0) {
             return;
@@ -400,7 +399,7 @@ public final class MemberNode implements Member {
     }
 
     void keepAlive(Principal caller, long leaseId, Reply<Outcome> reply) {
-        long id = inFlight.admit(waiting(PendingRequests.Kind.LEASE, 0, reply).renewing());
+        long id = inFlight.admit(waiting(PendingRequests.Kind.LEASE, reply).renewing());
         if (id != 0) {
             member.leaseWork().ask(new LeaseCommand.KeepAlive(id, caller, leaseId, machineState.revision()));
         }
@@ -484,8 +483,8 @@ public final class MemberNode implements Member {
     }
 
     @Override
-    public AnswerMemory answers() {
-        return inFlight.answers;
+    public int txnOpsMax() {
+        return env.settings().limits().txnOpsMax();
     }
 
     @Override
@@ -561,11 +560,11 @@ public final class MemberNode implements Member {
     }
 
     private long register(PendingRequests.Kind kind, Reply<Outcome> reply) {
-        return inFlight.admit(waiting(kind, 0, reply));
+        return inFlight.admit(waiting(kind, reply));
     }
 
-    private PendingRequests.Waiting waiting(PendingRequests.Kind kind, int bytes, Reply<Outcome> reply) {
-        return new PendingRequests.Waiting(env.nextId(), kind, env.clock().monotonicMillis(), bytes, reply);
+    private PendingRequests.Waiting waiting(PendingRequests.Kind kind, Reply<Outcome> reply) {
+        return new PendingRequests.Waiting(env.nextId(), kind, env.clock().monotonicMillis(), reply);
     }
 
     private void withReaders(long id, Consumer<Readers> use) {

@@ -1,6 +1,7 @@
 package dev.akkad.member.node;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.heap.Reservation;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.member.Reply;
@@ -9,6 +10,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -36,12 +38,16 @@ final class PasswordQueue {
         private final Consumer<Bytes> then;
         private final long sinceMillis = clock.monotonicMillis();
 
+        /** The work retains its call, even if the client gives up. */
+        private final Optional<Reservation> kept;
+
         Work(String name, Object key, Reply<Outcome> reply, Supplier<Bytes> bcrypt, Consumer<Bytes> then) {
             this.name = name;
             this.key = key;
             this.reply = reply;
             this.bcrypt = bcrypt;
             this.then = then;
+            this.kept = Optional.ofNullable(reply.reservation()).map(Reservation::keep);
         }
     }
 
@@ -104,6 +110,9 @@ final class PasswordQueue {
     private synchronized boolean take(Work work) {
         Set<Work> equal = waiting.get(work.key);
         boolean wasWaiting = equal != null && equal.remove(work);
+        if (wasWaiting) {
+            work.kept.ifPresent(Reservation::letGo);
+        }
         if (equal != null && equal.isEmpty()) {
             takeAll(work);
         }
@@ -116,6 +125,7 @@ final class PasswordQueue {
             return Set.of();
         }
         keysByName.computeIfPresent(like.name, (name, keys) -> keys == 1 ? null : keys - 1);
+        equal.forEach(work -> work.kept.ifPresent(Reservation::letGo));
         return equal;
     }
 }

@@ -1,7 +1,7 @@
 package dev.akkad.member.protocol;
 
 import akka.actor.typed.ActorRef;
-import dev.akkad.heap.Holding;
+import dev.akkad.heap.Reservation;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.member.SnapshotStream;
 import dev.akkad.member.SnapshotStreamListener;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** A client's handle on a snapshot stream. It is valid before the session actor starts and after it stops. */
 public final class SnapshotStreamHandle implements SnapshotStream {
     private final SnapshotStreamListener listener;
-    private final Holding memory;
+    private final Reservation memory;
     private final Consumer<SnapshotStreamHandle> whenClosed;
     private final AtomicReference<@Nullable ActorRef<SnapshotStreamCommand>> session = new AtomicReference<>();
     private final AtomicBoolean closed = new AtomicBoolean();
@@ -29,7 +29,7 @@ public final class SnapshotStreamHandle implements SnapshotStream {
         return listener;
     }
 
-    public Holding memory() {
+    public Reservation memory() {
         return memory;
     }
 

@@ -10,7 +10,7 @@ import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
-import dev.akkad.member.AnswerMemory;
+import dev.akkad.member.ResponseBudget;
 import dev.akkad.member.auth.Identities;
 import dev.akkad.member.protocol.KeyspaceCommand;
 import dev.akkad.member.protocol.ReadWork;
@@ -147,7 +147,7 @@ public final class Reader {
         if (identity.error() != null) {
             return new Outcome.Refused(identity.error());
         }
-        AnswerMemory.Loan loan = inFlight.answers.loan(request);
+        ResponseBudget loan = inFlight.pending.budget(read.id(), request);
         ReadPins.Pin pin = Readers.isSmall(read) ? null : inFlight.pin(request, machineState);
         try {
             return machine.read(identity.principal(), request, loan);

@@ -31,7 +31,7 @@ public final class DeleteRoom {
     }
 
     private final PeerReports peers;
-    private final Reservations reservations = new Reservations();
+    private final AdmittedDeletes admitted = new AdmittedDeletes();
 
     private volatile @Nullable Disk disk;
 
@@ -102,7 +102,7 @@ public final class DeleteRoom {
         if (!fits(own, bytes, shares, nowMillis)) {
             return null;
         }
-        return bytes == 0 ? UNRESERVED : reservations.add(bytes, nowMillis);
+        return bytes == 0 ? UNRESERVED : admitted.add(bytes, nowMillis);
     }
 
     private boolean fits(Disk own, long bytes, int shares, long nowMillis) {
@@ -113,10 +113,9 @@ public final class DeleteRoom {
     /** On the fullest disk. */
     private long room(Disk own, boolean isSmall, int shares, long nowMillis) {
         long kept = isSmall ? 0 : own.headroomBytes();
-        long room = (own.roomBytes() - kept) / shares - reservations.unknownAt(nowMillis);
+        long room = (own.roomBytes() - kept) / shares - admitted.unknownAt(nowMillis);
         for (PeerReports.Received peer : peers.shortOfRoom(nowMillis)) {
-            room = Math.min(
-                    room, (peer.report().roomBytes() - kept) / shares - reservations.unknownAt(peer.atMillis()));
+            room = Math.min(room, (peer.report().roomBytes() - kept) / shares - admitted.unknownAt(peer.atMillis()));
         }
         return room;
     }

@@ -6,7 +6,6 @@ import dev.akkad.machine.kv.Reads;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
-import dev.akkad.member.AnswerMemory;
 import dev.akkad.member.settings.QueueLimits;
 
 /** Client requests that are not answered yet. Thread-safe; outlives every actor, so that no restart loses one. */
@@ -16,14 +15,12 @@ public final class InFlight {
     public final Intake<PendingRead> reads = new Intake<>();
     public final ConfirmedReads confirmedReads = new ConfirmedReads();
     public final ChangeRequests changes = new ChangeRequests();
-    public final AnswerMemory answers;
     public final ReadPins pins = new ReadPins();
 
     private volatile boolean isStopping;
 
     public InFlight(QueueLimits limits, HeapPool heap) {
         this.pending = new PendingRequests(limits, heap);
-        this.answers = new AnswerMemory(heap);
     }
 
     /** From now on new requests are refused, for good. */

@@ -2,13 +2,17 @@ package dev.akkad.member.state;
 
 import dev.akkad.heap.Budget;
 import dev.akkad.heap.HeapPool;
+import dev.akkad.heap.Reservation;
 import dev.akkad.machine.Applied;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
+import dev.akkad.machine.request.Request;
 import dev.akkad.member.Reply;
+import dev.akkad.member.ResponseBudget;
 import dev.akkad.member.settings.QueueLimits;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -25,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Outlives every actor: a committed request is answered by whichever incarnation of KeyspaceActor applies it. Each
  * request is answered once, by the first to remove it: the apply, a read, or the timeout.
  *
+ * <p>A request keeps its call's {@link Reservation}, because it stays in memory if its client gives up.
+ *
  * <p>A read that has started, or is queued only behind long range reads, does not expire. As in etcd, the timeout
  * covers the wait before the read, not the read itself, whose duration depends on the size of the response.
  */
@@ -32,11 +38,8 @@ public final class PendingRequests {
     /** Lease requests have their own limit, so that a flood of other requests cannot starve keep-alives. */
     static final int LEASE_REQUESTS_MAX = 50_000;
 
-    /** A request in the tables and queues, and its call, which stays until the response even if it is cancelled. */
-    static final int WAITING_BYTES = 1450;
-
-    /** The same for a keep-alive, whose stream is counted already. */
-    private static final int RENEWAL_BYTES = 400;
+    /** A request in the tables and queues. Its call is counted already. */
+    static final int WAITING_BYTES = 450;
 
     /** A write up to this size counts with its call, so that a flood of large ones does not refuse it. */
     private static final int SMALL_WRITE_BYTES = 1 << 10;
@@ -65,11 +68,11 @@ public final class PendingRequests {
         private final long startedMillis;
         private final int bytes;
         private long growthBytes;
-        private int keptBytes;
         private boolean isDelete;
         private boolean isRenewal;
         private boolean isPaced;
         private volatile Reply<Outcome> reply;
+        private volatile @Nullable Reservation reservation;
         private volatile @Nullable Handed handed;
         private volatile boolean running;
         private boolean aside; // removed from byAge while it was running; guarded by this
@@ -78,7 +81,7 @@ public final class PendingRequests {
             this(id, kind, startedMillis, 0, reply);
         }
 
-        /** @param bytes size of its log entry, or of the request that it holds */
+        /** @param bytes size of its log entry */
         public Waiting(long id, Kind kind, long startedMillis, int bytes, Reply<Outcome> reply) {
             this.bytes = bytes;
             this.id = id;
@@ -90,12 +93,6 @@ public final class PendingRequests {
         /** Call before it is registered. @param heapBytes what its entry may add to the account of the heap */
         public Waiting growing(long heapBytes) {
             growthBytes = heapBytes;
-            return this;
-        }
-
-        /** Call before it is registered. @param heapBytes its objects, which count in the heap but are no write */
-        public Waiting keeping(int heapBytes) {
-            keptBytes = heapBytes;
             return this;
         }
 
@@ -126,18 +123,14 @@ public final class PendingRequests {
             return isDelete ? Budget.DELETES : Budget.CALLS;
         }
 
-        private boolean isWrite() {
-            return bytes > 0 && kind != Kind.READ;
-        }
-
         /** The part of its bytes that counts in {@link Budget#WRITES}. */
         private int writeBytes() {
-            return isWrite() && !isDelete && bytes > SMALL_WRITE_BYTES ? bytes : 0;
+            return !isDelete && bytes > SMALL_WRITE_BYTES ? bytes : 0;
         }
 
         /** The rest, which counts in its own budget. */
         private int ownBytes() {
-            return isRenewal ? RENEWAL_BYTES : WAITING_BYTES + keptBytes + bytes - writeBytes();
+            return WAITING_BYTES + bytes - writeBytes();
         }
 
         long id() {
@@ -207,7 +200,13 @@ public final class PendingRequests {
             waiting.reply().complete(new Outcome.Refused(EtcdError.TOO_MANY_REQUESTS));
             return false;
         }
-        count(waiting, 1);
+        Reservation call = waiting.reply.reservation();
+        Reservation reservation = call == null ? heap.reserve() : call.keep();
+        waiting.reservation = reservation;
+        count(waiting, reservation, 1);
+        if (waiting.writeBytes() > 0) {
+            reservation.set(Budget.ARRIVING, 0); // The entry has taken the place of the message.
+        }
         byId.put(waiting.id(), waiting);
         byAge.add(waiting);
         return true;
@@ -223,18 +222,18 @@ public final class PendingRequests {
         // Calls that wait for a whole state leave room for the publication that completes it.
         int share = waiting.kind() == Kind.OPENING ? 2 : 1;
         return size() - leaseRequests() < limits.requests() / share
-                && (!waiting.isWrite() || bytes() < limits.proposalBytes() / share);
+                && (waiting.bytes == 0 || bytes() < limits.proposalBytes() / share);
     }
 
-    private void count(Waiting waiting, int change) {
-        heap.add(waiting.budget(), (long) change * waiting.ownBytes());
+    private void count(Waiting waiting, Reservation reservation, int change) {
+        reservation.add(waiting.budget(), (long) change * waiting.ownBytes());
+        reservation.add(Budget.WRITES, (long) change * waiting.writeBytes());
         if (waiting.isDelete) {
             deletes.addAndGet(change);
         }
         if (waiting.kind() == Kind.LEASE) {
             leaseRequests.addAndGet(change);
-        } else if (waiting.isWrite()) {
-            heap.add(Budget.WRITES, (long) change * waiting.writeBytes());
+        } else if (waiting.bytes > 0) {
             bytes.addAndGet((long) change * waiting.bytes);
             growthBytes.addAndGet(change * waiting.growthBytes);
         }
@@ -246,15 +245,27 @@ public final class PendingRequests {
         if (waiting == null) {
             return null;
         }
-        count(waiting, -1);
+        Reservation reservation = Objects.requireNonNull(waiting.reservation);
+        count(waiting, reservation, -1);
+        reservation.letGo();
         Reply<Outcome> reply = waiting.reply;
         if (waiting.kind() == Kind.PROPOSAL && !reply.isWanted()) {
             givenUp.incrementAndGet();
         }
         // It stays in byAge while an older request is pending, and must not retain its call or its entry.
         waiting.reply = ANSWERED;
+        waiting.reservation = null;
         waiting.handed = null;
         return reply;
+    }
+
+    /** For loading the response to that request, at its call's cost. */
+    public ResponseBudget budget(long id, @Nullable Request request) {
+        return ResponseBudget.forLoading(request, () -> {
+            Waiting waiting = byId.get(id);
+            Reservation reservation = waiting == null ? null : waiting.reservation;
+            return reservation == null ? heap.reserve() : reservation.keep();
+        });
     }
 
     public boolean isWaiting(long id) {

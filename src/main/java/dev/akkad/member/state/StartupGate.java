@@ -94,25 +94,16 @@ public final class StartupGate {
             return;
         }
         long id = env.nextId();
-        Reply<Outcome> held = new Reply<>() {
-            @Override
-            public void complete(Outcome outcome) {
-                if (outcome != OPEN) {
-                    reply.complete(outcome);
-                } else if (reply.isWanted()) { // a client that gave up may have retried elsewhere
-                    then.run();
-                }
+        Reply<Outcome> held = reply.via(outcome -> {
+            if (outcome != OPEN) {
+                reply.complete(outcome);
+            } else if (reply.isWanted()) { // a client that gave up may have retried elsewhere
+                then.run();
             }
-
-            @Override
-            public boolean isWanted() {
-                return reply.isWanted();
-            }
-        };
+        });
         int bytes = request == null ? 0 : Math.toIntExact(Machine.cost(request));
         PendingRequests.Waiting waiting = new PendingRequests.Waiting(
-                        id, PendingRequests.Kind.OPENING, env.clock().monotonicMillis(), bytes, held)
-                .keeping(request == null ? 0 : PendingRead.heapBytes(request));
+                id, PendingRequests.Kind.OPENING, env.clock().monotonicMillis(), bytes, held);
         if (inFlight.pending.admit(waiting) && isOpen) {
             inFlight.pending.complete(id, OPEN); // it opened in the meantime
         }

@@ -5,6 +5,7 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelPromise;
 import java.util.ArrayDeque;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,23 @@ public abstract class Duplex {
     /** A client that sends more than this in vain is cut off. */
     private static final long DISCARDED_BYTES_MAX = 64L << 20;
 
+    /** A listener that pauses inside a chunk retains it, and only the chunks that follow are counted. */
+    private static final int CHUNK_BYTES_MAX = 4 << 10;
+
+    /** What a chunk of input takes while it waits, beside its bytes. */
+    public static final int HELD_CHUNK_BYTES = 64;
+
+    /** Counts what an exchange holds. */
+    public interface Meter {
+        Meter NONE = new Meter() {};
+
+        /** So many more bytes wait for the socket, or fewer if it is negative. */
+        default void onUnsent(int change) {}
+
+        /** Both directions have ended. */
+        default void onGone() {}
+    }
+
     /** Receives what the client sends. */
     public interface Listener {
         /** The listener may keep the array. */
@@ -27,6 +45,9 @@ public abstract class Duplex {
 
         /** The input that waits during a pause has grown or shrunk by so many bytes. */
         default void onBuffered(int change) {}
+
+        /** A decoder holds so many bytes of a frame that has arrived in part. */
+        default void onUnfinishedFrame(int bytes) {}
     }
 
     private final RequestHead head;
@@ -34,6 +55,7 @@ public abstract class Duplex {
     private @Nullable Listener listener;
     private @Nullable Runnable onRoom;
     private @Nullable Runnable onClosed;
+    Meter meter = Meter.NONE;
     private boolean isPaused;
     private boolean isEndHeld;
     private boolean isClosed;
@@ -51,6 +73,10 @@ public abstract class Duplex {
 
     final Channel channel() {
         return head.channel();
+    }
+
+    public final void countIn(Meter only) {
+        meter = only;
     }
 
     // Input
@@ -76,7 +102,7 @@ public abstract class Duplex {
         while (!isPaused && !held.isEmpty()) {
             byte[] data = held.remove();
             if (listener != null) {
-                listener.onBuffered(-data.length);
+                listener.onBuffered(-HELD_CHUNK_BYTES - data.length);
             }
             deliver(data);
         }
@@ -91,21 +117,30 @@ public abstract class Duplex {
         return isPaused;
     }
 
-    final void discardInput() {
+    public final void discardInput() {
+        if (listener != null) {
+            for (byte[] dropped : held) {
+                listener.onBuffered(-HELD_CHUNK_BYTES - dropped.length);
+            }
+        }
         listener = null;
         resume();
     }
 
+    final Optional<Listener> listener() {
+        return Optional.ofNullable(listener);
+    }
+
     final void receive(ByteBuf data) {
-        if (data.isReadable()) {
-            receive(ByteBufUtil.getBytes(data));
+        for (int at = data.readerIndex(); at < data.writerIndex(); at += CHUNK_BYTES_MAX) {
+            receive(ByteBufUtil.getBytes(data, at, Math.min(CHUNK_BYTES_MAX, data.writerIndex() - at)));
         }
     }
 
     final void receive(byte[] data) {
         if (isPaused && listener != null) {
             held.add(data);
-            listener.onBuffered(data.length);
+            listener.onBuffered(HELD_CHUNK_BYTES + data.length);
         } else {
             deliver(data);
         }
@@ -175,9 +210,13 @@ public abstract class Duplex {
     }
 
     /** For a write that counts in {@link #writesTaken}. */
-    final ChannelPromise countedPromise() {
+    final ChannelPromise countedPromise(int bytes) {
         writesBegun++;
-        return channel().newPromise().addListener(done -> writesTaken++);
+        meter.onUnsent(bytes);
+        return channel().newPromise().addListener(done -> {
+            writesTaken++;
+            meter.onUnsent(-bytes);
+        });
     }
 
     /** Frees what the client has not read. Where the protocol cannot take that back, the connection is closed. */
@@ -218,5 +257,11 @@ public abstract class Duplex {
         if (tasks != null) {
             tasks.run();
         }
+        onOver();
+    }
+
+    /** For a protocol in which the client may keep its side open afterwards. */
+    void onOver() {
+        meter.onGone();
     }
 }

@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPipeline;
 import io.netty.channel.ChannelPromise;
 import io.netty.handler.codec.http.DefaultFullHttpRequest;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
@@ -21,6 +22,7 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.websocketx.WebSocketDecoderConfig;
+import io.netty.handler.codec.http.websocketx.WebSocketFrameDecoder;
 import io.netty.handler.codec.http.websocketx.WebSocketHandshakeException;
 import io.netty.handler.codec.http.websocketx.WebSocketServerHandshaker;
 import io.netty.handler.codec.http.websocketx.WebSocketServerHandshakerFactory;
@@ -218,7 +220,7 @@ public final class Http1Exchange extends HttpExchange {
         if (!channel().isActive()) {
             return;
         }
-        WebSocket socket = new WebSocket(head());
+        WebSocket socket = new WebSocket(head(), meter);
         DefaultFullHttpRequest whole = new DefaultFullHttpRequest(
                 request.protocolVersion(),
                 request.method(),
@@ -236,6 +238,8 @@ public final class Http1Exchange extends HttpExchange {
             return;
         }
         if (connection.leave()) {
+            ChannelPipeline pipeline = channel().pipeline();
+            pipeline.addBefore(pipeline.context(WebSocketFrameDecoder.class).name(), null, socket.arrivals);
             socket.open(then);
         } else {
             var unused = channel().close();

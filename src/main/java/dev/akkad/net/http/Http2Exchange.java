@@ -16,19 +16,10 @@ import org.jspecify.annotations.Nullable;
 
 /** An exchange over HTTP/2: one stream. While it is paused, it holds at most one window of input. */
 public final class Http2Exchange extends HttpExchange {
-    /** For the account of the memory that a connection's streams hold. */
-    public interface Account {
-        /** A complete response waits for the client. */
-        void onResponse(int bytes);
-
-        /** Both directions have ended. */
-        void onStreamClosed();
-    }
 
     private final Http2Requests requests;
     private final Http2Codec codec;
     private final Http2Stream stream;
-    private @Nullable Account account;
 
     /** The response's head, until it is known whether any data follows. */
     private @Nullable Http2Headers unwrittenHead;
@@ -38,10 +29,6 @@ public final class Http2Exchange extends HttpExchange {
         this.requests = requests;
         this.codec = codec;
         this.stream = stream;
-    }
-
-    public void countIn(Account only) {
-        account = only;
     }
 
     /** Whether its connection has no other stream. */
@@ -81,14 +68,6 @@ public final class Http2Exchange extends HttpExchange {
     @Override
     void awaitRoom() {
         codec.awaitRoom(this::offerRoom);
-    }
-
-    @Override
-    public void respond(int status, byte[] body) {
-        if (account != null) {
-            account.onResponse(body.length);
-        }
-        super.respond(status, body);
     }
 
     @Override
@@ -138,10 +117,11 @@ public final class Http2Exchange extends HttpExchange {
         }
     }
 
+    @Override
+    void onOver() {}
+
     void onStreamClosed() {
         closed();
-        if (account != null) {
-            account.onStreamClosed();
-        }
+        meter.onGone();
     }
 }

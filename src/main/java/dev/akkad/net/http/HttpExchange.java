@@ -2,6 +2,7 @@ package dev.akkad.net.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.akkad.api.port.Listener;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelPromise;
@@ -90,7 +91,7 @@ public abstract sealed class HttpExchange extends Duplex permits Http1Exchange, 
     }
 
     /** Sends a complete response, or the last piece of one that has begun. The array must not change. */
-    public void respond(int status, byte[] body) {
+    public final void respond(int status, byte[] body) {
         if (!hasBegun && status != HttpResponseStatus.NOT_MODIFIED.code()) {
             responseHeaders.setInt(HttpHeaderNames.CONTENT_LENGTH, body.length);
         }
@@ -128,9 +129,9 @@ public abstract sealed class HttpExchange extends Duplex permits Http1Exchange, 
             beginChunk(rest.readableBytes());
         }
         while (rest.readableBytes() > SLICE_BYTES) {
-            writeData(rest.readRetainedSlice(SLICE_BYTES), false, countedPromise());
+            writeData(rest.readRetainedSlice(SLICE_BYTES), false, countedPromise(SLICE_BYTES));
         }
-        ChannelPromise promise = countedPromise();
+        ChannelPromise promise = countedPromise(rest.readableBytes());
         if (isLast) {
             hasEnded = true;
             discardInput();

@@ -1,11 +1,13 @@
 package dev.akkad.net.http;
 
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
 import io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.ContinuationWebSocketFrame;
@@ -14,6 +16,7 @@ import io.netty.handler.codec.http.websocketx.PongWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
 import io.netty.handler.codec.http.websocketx.WebSocketFrame;
+import io.netty.handler.codec.http.websocketx.WebSocketFrameDecoder;
 import io.netty.util.ReferenceCountUtil;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +30,22 @@ public final class WebSocket extends Duplex {
     /** How long a client may take to confirm a close. */
     private static final int CLOSE_SECONDS_MAX = 10;
 
+    /** Input that nobody listens to may still hold a frame of this size, such as the one that confirms a close. */
+    private static final int IGNORED_BYTES_MAX = 4 << 10;
+
     final ChannelHandler frames = new Frames();
+
+    /** Stands before the decoder. */
+    final ChannelHandler arrivals = new Arrivals();
+
+    /** The input that the decoder has not passed on. */
+    private int undecodedBytes;
+
+    /** The size of the decoder's buffer, which shrinks only when it is empty. */
+    private int bufferBytes;
+
+    /** The size of the last read's buffer. */
+    private int readBytes;
 
     /** The frames that have come in the same read as the request. Null once the socket is open. */
     private @Nullable List<WebSocketFrame> early = new ArrayList<>();
@@ -35,8 +53,9 @@ public final class WebSocket extends Duplex {
     private boolean isInsideMessage;
     private boolean isCloseSent;
 
-    WebSocket(RequestHead head) {
+    WebSocket(RequestHead head, Meter meter) {
         super(head);
+        countIn(meter);
     }
 
     void open(Consumer<WebSocket> then) {
@@ -56,7 +75,7 @@ public final class WebSocket extends Duplex {
                 ? new ContinuationWebSocketFrame(isLast, 0, Unpooled.wrappedBuffer(text))
                 : new TextWebSocketFrame(isLast, 0, Unpooled.wrappedBuffer(text));
         isInsideMessage = !isLast;
-        var unused = channel().writeAndFlush(frame, countedPromise());
+        var unused = channel().writeAndFlush(frame, countedPromise(text.length));
     }
 
     /** Ends the message that has begun, and closes normally. */
@@ -80,7 +99,8 @@ public final class WebSocket extends Duplex {
     private ChannelFuture sendClose(CloseWebSocketFrame frame) {
         isCloseSent = true;
         discardInput();
-        return channel().writeAndFlush(frame, countedPromise());
+        channel().eventLoop().execute(this::countInput);
+        return channel().writeAndFlush(frame, countedPromise(0));
     }
 
     private void awaitConfirmation() {
@@ -127,12 +147,49 @@ public final class WebSocket extends Duplex {
         }
     }
 
+    /** Netty passes a frame on only when it is whole, and keeps it in direct memory until then. */
+    private void countInput() {
+        // The decoder keeps the buffer of a read for a single byte, and doubles its own as a frame grows.
+        int atLeast = Math.max(readBytes, 2 * Integer.highestOneBit(undecodedBytes));
+        bufferBytes = undecodedBytes == 0 ? 0 : Math.max(bufferBytes, atLeast);
+        if (listener().isPresent()) {
+            listener().get().onUnfinishedFrame(bufferBytes);
+        } else if (undecodedBytes > IGNORED_BYTES_MAX
+                && channel().pipeline().get(WebSocketFrameDecoder.class) != null) {
+            channel().pipeline().remove(WebSocketFrameDecoder.class);
+            if (!isCloseSent) {
+                var unused = channel().close(); // Its call must not go on, because no close could be read any more.
+            }
+        }
+    }
+
+    /** With its head, which a client must mask and keep as short as possible (RFC 6455, 5.2). */
+    private static int lengthOf(WebSocketFrame frame) {
+        int payload = frame.content().readableBytes();
+        return payload + (payload < 126 ? 6 : payload <= 0xffff ? 8 : 14);
+    }
+
+    private final class Arrivals extends ChannelInboundHandlerAdapter {
+        @Override
+        public void channelRead(ChannelHandlerContext context, Object message) {
+            if (message instanceof ByteBuf input) {
+                undecodedBytes += input.readableBytes();
+                readBytes = input.capacity();
+            }
+            context.fireChannelRead(message);
+            countInput();
+        }
+    }
+
     private final class Frames extends ChannelDuplexHandler {
         @Override
         public void channelRead(ChannelHandlerContext context, Object message) {
             if (!(message instanceof WebSocketFrame frame)) {
                 ReferenceCountUtil.release(message);
-            } else if (early != null) {
+                return;
+            }
+            undecodedBytes = Math.max(0, undecodedBytes - lengthOf(frame));
+            if (early != null) {
                 early.add(frame);
             } else {
                 onFrame(frame);

@@ -7,6 +7,7 @@ import dev.akkad.api.port.Listener;
 import dev.akkad.api.port.PortThreads;
 import dev.akkad.base.DaemonThreads;
 import dev.akkad.heap.HeapPool;
+import dev.akkad.heap.Reservation;
 import dev.akkad.member.auth.Credentials;
 import dev.akkad.net.http.HttpExchange;
 import dev.akkad.net.http.RequestHead;
@@ -73,7 +74,8 @@ public final class PlaygroundServer {
             return;
         }
         String token = Objects.requireNonNullElse(request.header("Authorization"), "");
-        Exchange exchange = new Exchange(http, threads.firstLoop()::execute, () -> Credentials.NOBODY);
+        Exchange exchange =
+                new Exchange(http, Reservation.unlimited(), threads.firstLoop()::execute, () -> Credentials.NOBODY);
         if (request.is("GET") && path.equals(API + "scene")) {
             answer(exchange, () -> playground.scene(token));
         } else if (request.is("POST") && path.startsWith(API)) {

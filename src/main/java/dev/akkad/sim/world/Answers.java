@@ -4,7 +4,7 @@ import dev.akkad.machine.Machine;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
-import dev.akkad.member.AnswerMemory;
+import dev.akkad.member.ResponseBudget;
 import dev.akkad.sim.loop.Host;
 import dev.akkad.sim.options.Setting;
 import dev.akkad.sim.report.Findings;
@@ -110,8 +110,8 @@ final class Answers {
             }
         } else if (received.isLinearizableRead()) {
             overtakeOlder(received);
-        } else if (received.isWrite()) {
-            world.bounds().checkAnswer(received.member.name(), AnswerMemory.bytes(outcome));
+        } else if (received.isWrite() && outcome instanceof Outcome.Done done) {
+            world.bounds().checkAnswer(received.member.name(), ResponseBudget.bytes(done.response()));
         }
     }
 

@@ -334,7 +334,7 @@ public final class SimMember {
         host.diskNanos(begins -> trouble.accessNanos(begins, mean));
         HostedMember hosted = new HostedMember(
                 settings(), trouble::isLow, clock, new RequestIds(id, clock.wallMillis()), random.split());
-        hosted.node().answers().bytesMax(Bounds.ANSWER_BYTES_MAX);
+        hosted.node().heap().limitResponses(Bounds.ANSWER_BYTES_MAX);
         hosted.stored(disk.lineage(), disk.storedIndex(), 0);
         hosted.bindDisk(trouble);
         DataDirectory directory = disk.open();

@@ -66,6 +66,7 @@ public final class TableStore implements CheckpointStore {
 
     private final Tables tables;
     private final RecentLists recentLists = new WeakLists();
+    private final WeakValues largeValues = new WeakValues();
     private final SpaceGuard space;
     private final Optional<IndexCacheStorage> indexCache;
     private final Buckets buckets;
@@ -181,13 +182,17 @@ public final class TableStore implements CheckpointStore {
         if (revisions.isRemoved(revision)) {
             return null;
         }
+        Bytes shared = largeValues.find(revision);
+        if (shared != null) {
+            return shared;
+        }
         Row pending = revisions.find(revision);
         try {
             Row row = pending != null ? pending : tables.row(revision);
             if (row == null) {
                 tables.requireWhole(this);
             }
-            return row == null || row.tombstone() ? null : row.value();
+            return row == null || row.tombstone() ? null : largeValues.offer(revision, row.value());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -7,6 +7,7 @@ import dev.akkad.heap.HeapPlan;
 import dev.akkad.heap.HeapPool;
 import dev.akkad.heap.Holder;
 import dev.akkad.heap.TestCall;
+import dev.akkad.machine.request.EtcdError;
 import org.junit.jupiter.api.Test;
 
 final class RequestMemoryTest {
@@ -16,9 +17,8 @@ final class RequestMemoryTest {
     private final HeapPool heap = new HeapPool(new HeapPlan(72 * MIB));
 
     private final Holder connection = heap.connect("client", "client:1");
-    private final RequestMemory first = new RequestMemory(TestCall.on(connection).holding, heap.plan(), CallPolicy.PUT);
-    private final RequestMemory second =
-            new RequestMemory(TestCall.on(connection).holding, heap.plan(), CallPolicy.PUT);
+    private final RequestMemory first = new RequestMemory(TestCall.on(connection).reservation, CallPolicy.PUT);
+    private final RequestMemory second = new RequestMemory(TestCall.on(connection).reservation, CallPolicy.PUT);
 
     @Test
     void theRequestThatIsRefusedMakesRoomForTheOther() {
@@ -57,5 +57,19 @@ final class RequestMemoryTest {
         TestCall.fill(connection, Budget.CALLS, 1000);
 
         assertThat(first.growTo(RequestMemory.SMALL_BYTES)).isFalse();
+    }
+
+    @Test
+    void objectsArePaidForUntilTheyAreGivenBack() {
+        assertThat(first.build(100_000)).isNull();
+        assertThat(heap.heldBytes(Budget.CALLS)).isEqualTo(100_000);
+        assertThat(second.build(15 * MIB)).isNull();
+        assertThat(first.build(15 * MIB)).isEqualTo(EtcdError.TOO_MANY_REQUESTS);
+
+        first.giveBack();
+        second.giveBack();
+
+        assertThat(Budget.ALL).allMatch(budget -> heap.heldBytes(budget) == 0);
+        assertThat(first.build(30 * MIB)).as("even alone").isEqualTo(EtcdError.REQUEST_TOO_LARGE);
     }
 }

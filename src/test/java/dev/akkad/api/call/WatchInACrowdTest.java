@@ -23,7 +23,7 @@ final class WatchInACrowdTest {
     private final FakeMember member = new FakeMember();
     private final ManualLoop thread = new ManualLoop();
     private final EmbeddedChannel channel = new EmbeddedChannel();
-    private final CallMemoryTest.TestTransport transport = new CallMemoryTest.TestTransport(channel);
+    private final AdmissionTest.TestTransport transport = new AdmissionTest.TestTransport(channel);
     private final GrpcCall call;
 
     WatchInACrowdTest() {

@@ -2,7 +2,10 @@ package dev.akkad.api.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
 import dev.akkad.Damage;
+import dev.akkad.wire.pb.etcdserverpb.PutRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,13 +16,26 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class JsonObjectsTest implements JsonObjects.Sink {
     private static final int BYTES_MAX = 40;
 
-    private final JsonObjects objects = new JsonObjects(this, BYTES_MAX);
+    private final JsonObjects objects = new JsonObjects(this, BYTES_MAX, 1000);
     private final List<String> found = new ArrayList<>();
+    private int heldBytesMax;
     private int pauseAfter = Integer.MAX_VALUE;
 
     @Override
-    public void onObject(String json) {
-        found.add(json);
+    public boolean hasRoomFor(int bytes) {
+        heldBytesMax = Math.max(heldBytesMax, bytes);
+        return true;
+    }
+
+    @Override
+    public void onObject(ByteString json, int values) {
+        try {
+            assertThat(JsonCheck.passes(PutRequest.getDescriptor(), json, 1)).isTrue();
+            found.add(json.toStringUtf8());
+        } catch (InvalidProtocolBufferException malformed) {
+            objects.stop();
+            onMalformed(String.valueOf(malformed.getMessage()));
+        }
         if (found.size() == pauseAfter) {
             objects.pause();
         }
@@ -58,7 +74,7 @@ final class JsonObjectsTest implements JsonObjects.Sink {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         for (int cut = 1; cut < bytes.length; cut++) {
             found.clear();
-            JsonObjects cutObjects = new JsonObjects(this, BYTES_MAX);
+            JsonObjects cutObjects = new JsonObjects(this, BYTES_MAX, 1000);
             for (int at = 0; at < bytes.length; at += cut) {
                 cutObjects.feed(java.util.Arrays.copyOfRange(bytes, at, Math.min(bytes.length, at + cut)));
             }
@@ -120,11 +136,18 @@ final class JsonObjectsTest implements JsonObjects.Sink {
         assertThat(found).containsExactly("too long: 48");
 
         found.clear();
-        JsonObjects inPieces = new JsonObjects(this, BYTES_MAX);
+        JsonObjects inPieces = new JsonObjects(this, BYTES_MAX, 1000);
         for (char c : ("{\"a\":\"" + value).toCharArray()) {
             inPieces.feed(new byte[] {(byte) c});
         }
         assertThat(found).containsExactly("too long: 41");
+    }
+
+    @Test
+    void aStringIsRefusedAsSoonAsItIsTooLong() {
+        new JsonObjects(this, 1000, 10).feed(("{\"a\":\"" + "x".repeat(100)).getBytes(StandardCharsets.UTF_8));
+
+        assertThat(found).containsExactly("too long: 17");
     }
 
     @Test
@@ -136,6 +159,7 @@ final class JsonObjectsTest implements JsonObjects.Sink {
         objects.end();
 
         assertThat(found).containsExactly("{}", "end");
+        assertThat(heldBytesMax).isLessThan(10);
     }
 
     @Test
@@ -155,7 +179,7 @@ final class JsonObjectsTest implements JsonObjects.Sink {
     void damagedInput() {
         Damage.check(Damage.utf8(List.of("{\"ü\":[1,{\"b\":\"\\u00e9\"},null]} {\"c\":-1.5e3}")), input -> {
             found.clear();
-            JsonObjects damaged = new JsonObjects(this, 100_000);
+            JsonObjects damaged = new JsonObjects(this, 100_000, 100_000);
             damaged.feed(input);
             damaged.end();
             assertThat(found).last().asString().matches("(?s)end|malformed: .*|too long: .*");

@@ -6,6 +6,8 @@ import dev.akkad.base.Bytes;
 import dev.akkad.heap.Budget;
 import dev.akkad.heap.HeapPlan;
 import dev.akkad.heap.HeapPool;
+import dev.akkad.heap.Reservation;
+import dev.akkad.heap.TestCall;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Response;
@@ -212,6 +214,35 @@ final class PendingRequestsTest {
                         .releasing()))
                 .isTrue();
         requests.failAll(EtcdError.STOPPED);
+        assertThat(Budget.ALL).allMatch(budget -> heap.heldBytes(budget) == 0);
+    }
+
+    @Test
+    void aWriteKeepsTheReservationOfACallThatHasGivenUp() {
+        HeapPool heap = new HeapPool(HeapPlan.UNLIMITED);
+        PendingRequests requests = new PendingRequests(QueueLimits.forLog(1 << 24), heap);
+        Reservation call = TestCall.on(heap.connect("client", "client:1")).reservation;
+        call.add(Budget.CALLS, 1000);
+        call.add(Budget.ARRIVING, 50_000);
+        requests.admit(new PendingRequests.Waiting(1, PendingRequests.Kind.PROPOSAL, 0, 50_010, new Reply<>() {
+            @Override
+            public void complete(Outcome outcome) {}
+
+            @Override
+            public Reservation reservation() {
+                return call;
+            }
+        }));
+
+        call.close();
+
+        assertThat(heap.heldBytes(Budget.CALLS)).isEqualTo(1000 + PendingRequests.WAITING_BYTES);
+        assertThat(heap.heldBytes(Budget.WRITES) + heap.heldBytes(Budget.ARRIVING))
+                .isEqualTo(50_010);
+
+        requests.complete(1, DONE);
+        call.add(Budget.CALLS, 1);
+
         assertThat(Budget.ALL).allMatch(budget -> heap.heldBytes(budget) == 0);
     }
 

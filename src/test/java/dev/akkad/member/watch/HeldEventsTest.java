@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.akkad.base.Bytes;
 import dev.akkad.heap.HeapPlan;
 import dev.akkad.heap.HeapPool;
-import dev.akkad.heap.Holding;
+import dev.akkad.heap.Reservation;
 import dev.akkad.heap.WatchMemory;
 import dev.akkad.member.WatchListener.WatchEvent;
 import dev.akkad.mvcc.Event;
@@ -18,9 +18,9 @@ final class HeldEventsTest {
     private static final int VALUE_BYTES = 8 << 20;
 
     private final WatchMemory memory = new HeapPool(new HeapPlan(64 << 20)).watches();
-    private final WatchMemory.Share share = memory.of(Holding.unlimited());
+    private final WatchMemory.Share share = memory.of(Reservation.unlimited());
     private final HeldEvents one = new HeldEvents(share);
-    private final HeldEvents other = new HeldEvents(memory.of(Holding.unlimited()));
+    private final HeldEvents other = new HeldEvents(memory.of(Reservation.unlimited()));
 
     private static WatchEvent event(byte[] value) {
         KeyValue kv = new KeyValue(Bytes.utf8("k"), 2, 2, 1, Bytes.wrap(value), 0);

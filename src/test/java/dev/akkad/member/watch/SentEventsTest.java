@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.akkad.base.Bytes;
 import dev.akkad.heap.HeapPlan;
 import dev.akkad.heap.HeapPool;
-import dev.akkad.heap.Holding;
 import dev.akkad.heap.ReadPins;
+import dev.akkad.heap.Reservation;
 import dev.akkad.heap.WatchMemory;
 import dev.akkad.member.WatchListener.WatchEvent;
 import dev.akkad.member.WatchStream;
@@ -22,7 +22,7 @@ final class SentEventsTest {
     private static final KeyRange RANGE = KeyRange.single(KEY);
 
     private final WatchMemory memory = new HeapPool(HeapPlan.UNLIMITED).watches();
-    private final Outbox outbox = new Outbox(1 << 20, 100, new HeldEvents(memory.of(Holding.unlimited())));
+    private final Outbox outbox = new Outbox(1 << 20, 100, new HeldEvents(memory.of(Reservation.unlimited())));
     private final Watcher watcher = new Watcher(
             1,
             1,

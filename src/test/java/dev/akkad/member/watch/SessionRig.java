@@ -3,8 +3,8 @@ package dev.akkad.member.watch;
 import dev.akkad.base.Bytes;
 import dev.akkad.heap.HeapPlan;
 import dev.akkad.heap.HeapPool;
-import dev.akkad.heap.Holding;
 import dev.akkad.heap.ReadPins;
+import dev.akkad.heap.Reservation;
 import dev.akkad.heap.WatchMemory;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.member.WatchListener.WatchResponse;
@@ -49,7 +49,7 @@ final class SessionRig {
         world = new World(recentMax);
         state = new SessionState(
                 toSession::add,
-                new Outbox(fragmentBytesMax, eventsMax, new HeldEvents(memory.of(Holding.unlimited()))),
+                new Outbox(fragmentBytesMax, eventsMax, new HeldEvents(memory.of(Reservation.unlimited()))),
                 new RigPorts());
         toSession.add(world.started(toHub::add));
     }

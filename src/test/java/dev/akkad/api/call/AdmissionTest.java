@@ -10,7 +10,7 @@ import dev.akkad.api.metrics.Metrics;
 import dev.akkad.base.Bytes;
 import dev.akkad.heap.Budget;
 import dev.akkad.heap.HeapPlan;
-import dev.akkad.heap.Holding;
+import dev.akkad.heap.Reservation;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Response;
@@ -26,7 +26,6 @@ import dev.akkad.wire.pb.etcdserverpb.PutRequest;
 import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
 import dev.akkad.wire.pb.etcdserverpb.RequestOp;
 import dev.akkad.wire.pb.etcdserverpb.TxnRequest;
-import io.netty.buffer.ByteBuf;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +36,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Calls and connections on a heap of 64 MiB, with a clock that the test moves. */
-final class CallMemoryTest {
+final class AdmissionTest {
     private static final ByteString KEY = ByteString.copyFromUtf8("k");
     private static final PutRequest PUT = PutRequest.newBuilder().setKey(KEY).build();
     private static final RangeRequest GET =
@@ -54,7 +53,7 @@ final class CallMemoryTest {
     private final MethodTable methods = Services.table(metrics);
     private final Loop loop = new Loop(new TestLoop(), member, settings, metrics, AnswerLoss.NONE, Oversight.topOnly());
 
-    CallMemoryTest() {
+    AdmissionTest() {
         member.silent = true;
         member.keepsRenewals = true;
     }
@@ -118,7 +117,7 @@ final class CallMemoryTest {
             assertThat(oldest.error).isNull();
         }
 
-        pass(Holding.STALL_SECONDS + 1);
+        pass(Reservation.STALL_SECONDS + 1);
 
         assertThat(call(channel, "KV/Put", PUT).error).isNull();
         assertThat(member.heap().reclaims(Budget.CALLS)).isPositive();
@@ -129,15 +128,37 @@ final class CallMemoryTest {
         List<Reply<Outcome>> replies = new ArrayList<>();
         member.first = (request, reply) -> replies.add(reply);
         TestTransport get = call(channel, "KV/Range", GET);
-        long whileMemberCounts = member.heap().heldBytes(Budget.CALLS);
+        long whileItWaits = member.heap().heldBytes(Budget.CALLS);
 
         replies.get(0).complete(new Outcome.Refused(EtcdError.TOO_MANY_REQUESTS));
 
         assertThat(get.error).isNull();
-        assertThat(member.heap().heldBytes(Budget.CALLS)).isGreaterThan(whileMemberCounts);
+        assertThat(member.heap().heldBytes(Budget.CALLS)).isPositive().isEqualTo(whileItWaits);
         channel.runPendingTasks();
         assertThat(get.error).isNotNull();
         assertThat(member.heap().heldBytes(Budget.CALLS)).isZero();
+    }
+
+    @Test
+    void aReadWhoseClientHasGivenUpStaysPaidForWhileItWaits() {
+        List<Reservation> kept = new ArrayList<>();
+        member.first = (request, reply) ->
+                kept.add(Objects.requireNonNull(reply.reservation()).keep());
+        RangeRequest longKey =
+                GET.toBuilder().setKey(ByteString.copyFrom(new byte[100_000])).build();
+        byte[] message = txn(RequestOp.newBuilder().setRequestRange(longKey)).toByteArray();
+        Transport.Receiver call = Objects.requireNonNull(open(channel, "KV/Txn").receiver);
+
+        assertThat(call.hasRoomFor(message.length)).isTrue();
+        call.onMessage(message);
+        call.onRequestEnd();
+        call.onClosed();
+
+        assertThat(member.heap().heldBytes(Budget.ARRIVING)).isEqualTo(message.length);
+
+        kept.get(0).letGo();
+
+        assertThat(member.heap().heldBytes(Budget.ARRIVING)).isZero();
     }
 
     @Test
@@ -150,16 +171,16 @@ final class CallMemoryTest {
         TestTransport download = call(channel, "KV/Range", GET);
         for (int i = 0; i < 3; i++) {
             download.bytesRead++;
-            pass(Holding.DOWNLOAD_PATIENCE_SECONDS);
+            pass(Reservation.DOWNLOAD_PATIENCE_SECONDS);
         }
         assertThat(download.isDropped).isFalse();
-        assertThat(member.answers().heldBytes()).isPositive();
+        assertThat(member.heap().heldBytes(Budget.RESPONSES)).isPositive();
 
         pass(1);
 
         assertThat(download.isDropped).isTrue();
         assertThat(download.error).isNotNull();
-        assertThat(member.answers().heldBytes()).isZero();
+        assertThat(member.heap().heldBytes(Budget.RESPONSES)).isZero();
     }
 
     @Test
@@ -170,7 +191,7 @@ final class CallMemoryTest {
             assertThat(channels).hasSizeLessThan(10_000);
         }
 
-        pass(Holding.STALL_SECONDS + 1);
+        pass(Reservation.STALL_SECONDS + 1);
 
         assertThat(connect().isOpen()).isTrue();
         idle.runPendingTasks();
@@ -263,7 +284,7 @@ final class CallMemoryTest {
 
         @Override
         public long progress(boolean awaitsRequest) {
-            return hasUnread || awaitsRequest ? bytesRead : Holding.Owner.NOT_WAITING;
+            return hasUnread || awaitsRequest ? bytesRead : Reservation.Owner.NOT_WAITING;
         }
 
         @Override
@@ -320,7 +341,7 @@ final class CallMemoryTest {
         public void send(MessageLite message) {}
 
         @Override
-        public void send(ByteBuf piece) {}
+        public void send(Piece piece) {}
 
         @Override
         public void end() {}

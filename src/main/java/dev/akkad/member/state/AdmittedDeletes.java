@@ -4,7 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /** The bytes of the deletes that this member has admitted lately, which no disk may show yet. Thread-safe. */
-final class Reservations {
+final class AdmittedDeletes {
     /** By then a proposal has been applied or lost. */
     private static final long IN_FLIGHT_MILLIS = 10_000;
 

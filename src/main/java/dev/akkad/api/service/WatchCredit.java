@@ -4,31 +4,37 @@ import dev.akkad.api.call.GrpcCall;
 import dev.akkad.heap.WatchMemory;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.member.WatchListener.WatchResponse;
+import dev.akkad.member.WatchStream;
 import dev.akkad.member.watch.HeldEvents;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Counts what a stream's client has not read in {@link WatchMemory}, and ends a stream that keeps it from others. On
- * the loop.
+ * The credit of one watch stream. Its session sends only against it, and gets it back only for responses that have left
+ * for the client. Until then their events count in {@link WatchMemory}, and a stream that keeps that from others is
+ * ended. On the call's loop, unless a method says otherwise.
  */
-final class WatchBacklog {
-    private static final Logger LOG = LoggerFactory.getLogger(WatchBacklog.class);
+final class WatchCredit {
+    private static final Logger LOG = LoggerFactory.getLogger(WatchCredit.class);
     private static final long CHECK_MILLIS = 1000;
 
-    /** A response may wait for the client as a whole. A shorter one is covered by what each stream counts anyway. */
+    /** A shorter response never waits for memory. */
     private static final int LONG_BYTES = 4 << 10;
 
     private final GrpcCall call;
     private final WatchMemory.Share memory;
     private final HeldEvents held;
-    private boolean holdsFrames;
+
+    /** What the session could get now. */
+    private int unspent;
+
     private boolean isTimerSet;
 
-    WatchBacklog(GrpcCall call, WatchMemory.Share memory) {
+    WatchCredit(GrpcCall call, WatchMemory.Share memory, int credit) {
         this.call = call;
         this.memory = memory;
         this.held = new HeldEvents(memory);
+        this.unspent = credit;
     }
 
     /** On the session's thread, so that the response counts on its way to the loop too. */
@@ -36,32 +42,35 @@ final class WatchBacklog {
         held.hold(response.events());
     }
 
-    /** Whether so much may be encoded now. Call it only while the call is writable. */
+    /** Whether so much may be encoded now. */
     boolean admits(long bytes) {
-        onWritable();
-        holdsFrames = bytes >= LONG_BYTES && memory.takeFrame(bytes);
-        return bytes < LONG_BYTES || holdsFrames;
+        return bytes < LONG_BYTES || memory.hasRoomForFrames();
     }
 
-    void onSent(WatchResponse response) {
+    /** Returns what the response has cost. */
+    int onSent(WatchResponse response) {
         held.release(response.events());
+        int cost = response.credit();
+        unspent += cost;
+        return cost;
+    }
+
+    int unspent() {
+        return unspent;
+    }
+
+    void grant(WatchStream session, int credit) {
+        unspent -= credit;
+        session.request(credit);
     }
 
     void close() {
         held.close();
     }
 
-    private void onWritable() {
-        if (holdsFrames) {
-            holdsFrames = false;
-            memory.releaseFrames();
-        }
-    }
-
     /** Returns whether the client has room. If not, it runs {@code onRoom} when there is some. */
     boolean hasRoomOrAwait(Runnable onRoom) {
         if (call.isWritable()) {
-            onWritable();
             return true;
         }
         call.onWritable(onRoom);
