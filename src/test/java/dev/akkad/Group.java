@@ -75,6 +75,12 @@ public final class Group {
     @Retention(RetentionPolicy.RUNTIME)
     public @interface Limits {}
 
+    @Tag("requests")
+    @Tag("faults")
+    @Target({ElementType.TYPE, ElementType.METHOD})
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface Requests {}
+
     @Tag("heap")
     @Tag("faults")
     @Target({ElementType.TYPE, ElementType.METHOD})
