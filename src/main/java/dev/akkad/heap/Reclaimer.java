@@ -27,13 +27,13 @@ import org.jspecify.annotations.Nullable;
  *       than theirs has to wait longer for that.
  *   <li>A client that holds far less than another gets the budget's headroom. Among the connections of one client, the
  *       same holds for a connection.
- *   <li>When that is used up too, the interruptible reservations of that other are reclaimed, down to the limit. The other
+ *   <li>When that is used up too, the interruptible reservations of that other are reclaimed, down to the limit. It
  *       cannot take the headroom back, so it is not interrupted again until the rest have grown by as much.
  *   <li>Otherwise the request is refused. So a crowd of equal clients does not displace those that came first.
  * </ol>
  */
 final class Reclaimer {
-    /** A search visits every client and stalled reservation, so each refusal pays for only this many of those visits. */
+    /** A search visits every client and stalled reservation, so each refusal pays for only this many visits. */
     private static final int VISITS_PER_REFUSAL = 64;
 
     /**
@@ -199,7 +199,7 @@ final class Reclaimer {
     }
 
     /**
-     * Of equal calls the oldest is first, because a leak has forgotten that one. The connection's own reservation is last.
+     * Of equal calls the oldest is first, because a leak has forgotten that one. The connection's own is last.
      */
     private static List<Reservation> largestFirst(Holder holder, Set<Budget> budgets) {
         List<Reservation> oldestFirst = holder.reservations();

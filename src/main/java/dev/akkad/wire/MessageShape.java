@@ -92,7 +92,7 @@ public final class MessageShape {
         int wireType = WireFormat.getTagWireType(tag);
         int before = in.getTotalBytesRead();
         in.skipField(tag);
-        long length = in.getTotalBytesRead() - before;
+        long length = (long) in.getTotalBytesRead() - before;
         if (field != null && field.isPackable() && wireType == WireFormat.WIRETYPE_LENGTH_DELIMITED) {
             bytes += ELEMENT_BYTES * length;
         } else {

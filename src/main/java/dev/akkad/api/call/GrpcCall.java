@@ -206,8 +206,8 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
     }
 
     /**
-     * For a transport that makes each message of a text. Pays for the objects of that step, which {@link #giveBackInput}
-     * gives back with the text. Returns whether the call goes on.
+     * For a transport that makes each message of a text. Pays for the objects of that step, until
+     * {@link #giveBackInput}. Returns whether the call goes on.
      */
     public boolean hasRoomToConvert(long objectBytes) {
         return passes(ended ? null : admission.request.build(objectBytes));

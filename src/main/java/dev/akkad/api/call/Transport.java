@@ -70,8 +70,8 @@ public interface Transport {
     }
 
     /**
-     * See {@link Reservation.Owner#progress}. The call waits for its client while that has not read what was sent, or has
-     * sent a message in part.
+     * See {@link Reservation.Owner#progress}. The call waits for its client while that has not read what was sent, or
+     * has sent a message in part.
      *
      * @param awaitsRequest whether it also waits until the client has ended its request
      */

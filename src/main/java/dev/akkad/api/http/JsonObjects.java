@@ -2,7 +2,6 @@ package dev.akkad.api.http;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
-import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Queue;
 
@@ -36,7 +35,10 @@ final class JsonObjects {
     private final Sink sink;
     private final int bytesMax;
     private final int stringBytesMax;
-    private final Queue<ByteBuffer> unread = new ArrayDeque<>(1);
+    private final Queue<byte[]> unread = new ArrayDeque<>(1);
+
+    /** The place of the next byte in the first of them. */
+    private int position;
 
     // These describe the unfinished object.
     private ByteString text = ByteString.EMPTY;
@@ -60,7 +62,7 @@ final class JsonObjects {
     /** @param more this object takes ownership of the array */
     void feed(byte[] more) {
         if (!isOver) {
-            unread.add(ByteBuffer.wrap(more));
+            unread.add(more);
             pump();
         }
     }
@@ -97,19 +99,20 @@ final class JsonObjects {
 
     private void pump() {
         while (!isPaused && !unread.isEmpty()) {
-            ByteBuffer input = unread.element();
-            while (depth == 0 && input.hasRemaining() && " \t\r\n".indexOf(input.get(input.position())) >= 0) {
-                input.get();
+            byte[] input = unread.element();
+            while (depth == 0 && position < input.length && " \t\r\n".indexOf(input[position]) >= 0) {
+                position++;
             }
-            if (!input.hasRemaining()) {
+            if (position == input.length) {
                 unread.remove();
-            } else if (depth == 0 && input.get(input.position()) != '{') {
+                position = 0;
+            } else if (depth == 0 && input[position] != '{') {
                 stop();
                 sink.onMalformed("a message is a JSON object");
             } else {
-                int from = input.position();
-                input.position(scan(input.array(), from));
-                take(UnsafeByteOperations.unsafeWrap(input.array(), from, input.position() - from));
+                int from = position;
+                position = scan(input, from);
+                take(UnsafeByteOperations.unsafeWrap(input, from, position - from));
             }
         }
         if (isEnded && !isPaused && !isOver) {

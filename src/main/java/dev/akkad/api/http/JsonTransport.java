@@ -45,7 +45,7 @@ final class JsonTransport implements Transport, Duplex.Listener, JsonObjects.Sin
     /** A value in the parser's tree, and then in a message with its builder. */
     private static final int VALUE_BYTES = 400;
 
-    /** While it is converted, a text is in memory as bytes, as a string, in the parser's tree and as a message. */
+    /** While it is converted, a text is in memory as bytes, as a string, and in the parser's tree. */
     private static final int COPIES_OF_TEXT = 3;
 
     /** The same at worst, for what no message needs: in wide characters, and in a buffer that has just doubled. */

@@ -27,7 +27,7 @@ final class Http2Requests extends Http2EventAdapter {
     private final int resetsMax;
     private int unreadRefusals;
     private int resets;
-    private long resetsSinceNanos = System.nanoTime();
+    private long resetsSinceNanos;
 
     Http2Requests(Http2Codec codec, int resetsMax, HeadObserver observer, Consumer<HttpExchange> handler) {
         this.codec = codec;
@@ -134,8 +134,8 @@ final class Http2Requests extends Http2EventAdapter {
         if (stream != null && stream.isHeadersSent()) {
             return;
         }
-        long now = System.nanoTime();
-        if (now - resetsSinceNanos >= TimeUnit.SECONDS.toNanos(HttpLimits.RESET_WINDOW_SECONDS)) {
+        long now = context.executor().ticker().nanoTime();
+        if (resets == 0 || now - resetsSinceNanos >= TimeUnit.SECONDS.toNanos(HttpLimits.RESET_WINDOW_SECONDS)) {
             resetsSinceNanos = now;
             resets = 0;
         }

@@ -89,6 +89,7 @@ final class Client implements AutoCloseable {
                 .connect(InetAddress.getLoopbackAddress(), port)
                 .syncUninterruptibly()
                 .channel();
+        var unused = connection.closeFuture().addListener(closed -> isOver = true);
         this.stream = isHttp2 ? openStream() : connection;
         this.sent = stream.writeAndFlush(isHttp2 ? new DefaultHttp2HeadersFrame(headers()) : ascii(head()));
         if (request.transport() != Transport.WEBSOCKET) {
@@ -102,7 +103,7 @@ final class Client implements AutoCloseable {
                 .handler(new Reader())
                 .open()
                 .awaitUninterruptibly();
-        isOver = !opened.isSuccess();
+
         return opened.isSuccess() ? opened.getNow() : connection;
     }
 
