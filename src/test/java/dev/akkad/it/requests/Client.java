@@ -218,10 +218,10 @@ final class Client implements AutoCloseable {
                     && request.transport() == Transport.WEBSOCKET
                     && beginning.isEmpty()) {
                 send(true);
-                beginning.append(data.toString(StandardCharsets.ISO_8859_1)
-                        .lines()
-                        .findFirst()
-                        .orElseThrow());
+                String text = data.toString(StandardCharsets.ISO_8859_1);
+                beginning.append(text, 0, text.indexOf('\r'));
+                // A refusal may follow the handshake in the same read.
+                onData(data.skipBytes(text.indexOf(END_OF_HEAD) + END_OF_HEAD.length()));
             } else if (message instanceof ByteBuf data) {
                 onData(data);
             }
