@@ -6,10 +6,14 @@ import dev.akkad.mvcc.KeyValue;
 import dev.akkad.mvcc.KeyVersion;
 import dev.akkad.mvcc.Keyspace;
 import dev.akkad.mvcc.VersionVisitor;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.function.Predicate;
+import java.util.function.ToLongBiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,34 +92,66 @@ public final class Folders {
         return null;
     }
 
-    /** Shares the visits and the reads among the rows; what a small one leaves goes to those after it. */
     private List<Row> measured(List<KeyRange> found) {
-        long foldersLeft = found.stream().filter(range -> !range.isSingle()).count();
-        int visitsLeft = VISITS_MAX;
-        long bytesLeft = READ_BYTES_MAX;
-        List<Row> rows = new ArrayList<>();
-        for (KeyRange range : found) {
-            int visits = range.isSingle() ? 1 : (int) (visitsLeft / foldersLeft--);
-            Row row = measure(range, visits, bytesLeft / (found.size() - rows.size()));
-            visitsLeft -= row.isFolder() ? row.keys() + row.deleted() : 0;
-            bytesLeft -= row.bytes();
-            rows.add(row);
-        }
-        return rows;
+        List<Tally> tallies = found.stream().map(Tally::new).toList();
+        // A single key takes no share of the visits.
+        tallies.stream().filter(tally -> tally.range.isSingle()).forEach(tally -> tally.count(1));
+        share(VISITS_MAX, tallies, tally -> tally.uncounted != null, Tally::count);
+        share(READ_BYTES_MAX, tallies, tally -> !tally.unread.isEmpty(), Tally::read);
+        return tallies.stream().map(Tally::row).toList();
     }
 
-    private Row measure(KeyRange range, int visitsMax, long bytesMax) {
-        List<KeyVersion> keys = some(range, visitsMax + 1);
-        List<KeyVersion> live = live(keys, visitsMax);
-        int deleted = Math.min(keys.size(), visitsMax) - live.size();
-        boolean hasMore = keys.size() > visitsMax;
-        Iterator<KeyVersion> unread = live.iterator();
-        long bytes = 0;
-        while (unread.hasNext() && bytes < bytesMax) {
-            bytes += bytes(unread.next());
+    /** Gives each row an equal part of the budget, and what the small ones leave to the others, in further rounds. */
+    private static void share(
+            long budget, List<Tally> tallies, Predicate<Tally> wantsMore, ToLongBiFunction<Tally, Long> spend) {
+        long left = budget;
+        for (List<Tally> wanting = tallies.stream().filter(wantsMore).toList();
+                left > 0 && !wanting.isEmpty();
+                wanting = wanting.stream().filter(wantsMore).toList()) {
+            for (int i = 0; i < wanting.size() && left > 0; i++) {
+                left -= spend.applyAsLong(wanting.get(i), Math.max(1, left / (wanting.size() - i)));
+            }
         }
-        return new Row(
-                range.key(), !range.isSingle(), live.size(), deleted, hasMore, bytes, hasMore || unread.hasNext());
+    }
+
+    /** What is known of one row so far. Both steps return what they have spent. */
+    private final class Tally {
+        private final KeyRange range;
+        private final Queue<KeyVersion> unread = new ArrayDeque<>();
+        private @Nullable KeyRange uncounted;
+        private int keys;
+        private int deleted;
+        private long bytes;
+
+        Tally(KeyRange range) {
+            this.range = range;
+            this.uncounted = range;
+        }
+
+        long count(long visitsMax) {
+            int limit = (int) visitsMax;
+            List<KeyVersion> found = some(Objects.requireNonNull(uncounted), limit + 1);
+            List<KeyVersion> live = live(found, limit);
+            int visited = Math.min(found.size(), limit);
+            uncounted = found.size() > limit ? new KeyRange(found.get(limit).key(), range.end()) : null;
+            keys += live.size();
+            deleted += visited - live.size();
+            unread.addAll(live);
+            return visited;
+        }
+
+        long read(long bytesMax) {
+            long before = bytes;
+            while (!unread.isEmpty() && bytes - before < bytesMax) {
+                bytes += bytes(unread.remove());
+            }
+            return bytes - before;
+        }
+
+        Row row() {
+            boolean hasMore = uncounted != null;
+            return new Row(range.key(), !range.isSingle(), keys, deleted, hasMore, bytes, hasMore || !unread.isEmpty());
+        }
     }
 
     private static List<KeyVersion> live(List<KeyVersion> keys, int amongFirst) {

@@ -82,6 +82,15 @@ final class FoldersTest {
     }
 
     @Test
+    void whatSmallRowsLeaveGoesToLargeOnesWhereverTheyStand() {
+        String value = "v".repeat(1000);
+        IntStream.range(0, 5000).forEach(i -> kit.done(put("000/" + (1000 + i), value)));
+        IntStream.range(1, 100).forEach(i -> store("%03d/key".formatted(i)));
+
+        assertThat(rows(folders(ALL, false), "")).startsWith(folder("000/", 5000, 0, 5000 * 1008));
+    }
+
+    @Test
     void aPageReadsBoundedBytesAndMarksWhatItLeftOut() {
         String value = "v".repeat((int) Folders.READ_BYTES_MAX / 16);
         IntStream.range(0, 20).forEach(i -> kit.done(put("big/" + i, value)));
