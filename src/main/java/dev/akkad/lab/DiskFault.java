@@ -11,7 +11,6 @@ import java.io.IOException;
 final class DiskFault {
     private int failing;
     private long slowNanos;
-    private long heldUntil;
     private int healings;
 
     /** The next {@code writes} fail. */
@@ -24,15 +23,9 @@ final class DiskFault {
         slowNanos = nanos;
     }
 
-    /** Blocks writes until this long from now. */
-    synchronized void hold(long nanos) {
-        heldUntil = System.nanoTime() + nanos;
-    }
-
     synchronized void heal() {
         failing = 0;
         slowNanos = 0;
-        heldUntil = 0;
         healings++;
     }
 
@@ -47,7 +40,7 @@ final class DiskFault {
     /** @throws IOException if the write is to fail; nothing has been written */
     void beforeWrite(Points points) throws IOException {
         int healedBefore = healings();
-        Waits.hold(waitNanos(), () -> healings() == healedBefore);
+        Waits.hold(slowNanos(), () -> healings() == healedBefore);
         if (takeFailure()) {
             throw points.failure("this write was made to fail by the lab");
         }
@@ -55,12 +48,6 @@ final class DiskFault {
 
     private synchronized int healings() {
         return healings;
-    }
-
-    private synchronized long waitNanos() {
-        long held = heldUntil == 0 ? 0 : Math.max(0, heldUntil - System.nanoTime());
-        heldUntil = held == 0 ? 0 : heldUntil;
-        return Math.max(held, slowNanos);
     }
 
     private synchronized boolean takeFailure() {

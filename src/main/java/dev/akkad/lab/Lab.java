@@ -105,6 +105,7 @@ public final class Lab implements PortDecorator, Closeable {
 
     /** Attaches the started member, which is needed to resolve peers by name. */
     public void attach(Inspection started) {
+        started.member().meters().actors().bindPaused(pauses::inForce);
         inspection = started;
     }
 
@@ -124,7 +125,7 @@ public final class Lab implements PortDecorator, Closeable {
 
     @Override
     public JournalLog journal(JournalLog real) {
-        return new LabJournal(real, disk(DiskFile.JOURNAL), points);
+        return new LabJournal(real, disk(DiskFile.JOURNAL), points, pauses);
     }
 
     @Override
@@ -184,13 +185,8 @@ public final class Lab implements PortDecorator, Closeable {
         killer.kill(victim);
     }
 
-    /** The journal's actor does nothing but write, so it is paused by blocking its next write. */
     void pause(ActorKind kind, long nanos) {
-        if (kind == ActorKind.RAFT_JOURNAL) {
-            disk(DiskFile.JOURNAL).hold(nanos);
-        } else {
-            pauses.hold(kind, nanos);
-        }
+        pauses.hold(kind, nanos);
     }
 
     long pausedNanos(ActorKind kind) {

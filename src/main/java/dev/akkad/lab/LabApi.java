@@ -157,9 +157,18 @@ final class LabApi implements FaultApi {
         String ways = directions.stream()
                 .map(way -> way == Links.Direction.OUT ? "to" : "from")
                 .collect(Collectors.joining(" and "));
-        return done(ways + " " + name
-                + (loss.isPresent() ? ": " + loss.getAsLong() + " % are lost" : "")
-                + (delay.isPresent() ? ": " + delay.getAsLong() + " ms late" : ""));
+        List<String> effects = new ArrayList<>();
+        loss.ifPresent(percent -> effects.add(describeLoss(percent)));
+        delay.ifPresent(millis -> effects.add(millis == 0 ? "are no longer delayed" : "arrive " + millis + " ms late"));
+        String whom = name.equals(ALL_PEERS) ? "all others" : name;
+        return done("messages " + ways + " " + whom + " " + String.join(" and ", effects));
+    }
+
+    private static String describeLoss(long percent) {
+        if (percent == 0) {
+            return "get through again";
+        }
+        return percent == 100 ? "are lost" : "are lost " + percent + " % of the time";
     }
 
     /** Resolves a name, a hexadecimal id, or {@code all} (every other member). */

@@ -9,15 +9,18 @@ final class LabJournal implements JournalLog {
     private final JournalLog real;
     private final DiskFault fault;
     private final Points points;
+    private final Pauses pauses;
 
-    LabJournal(JournalLog real, DiskFault fault, Points points) {
+    LabJournal(JournalLog real, DiskFault fault, Points points, Pauses pauses) {
         this.real = real;
         this.fault = fault;
         this.points = points;
+        this.pauses = pauses;
     }
 
     @Override
     public void append(List<Record> records, long compactedTo) throws IOException {
+        pauses.beforeJournalWrite();
         fault.beforeWrite(points);
         points.hit(Point.RAFT_BEFORE_SAVE);
         real.append(records, compactedTo);

@@ -3,7 +3,9 @@ package dev.akkad.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.akkad.Eventually;
 import dev.akkad.base.Bytes;
+import dev.akkad.member.supervision.ActorKind;
 import dev.akkad.store.journal.JournalLog;
 import dev.akkad.store.journal.JournalLogContract;
 import dev.akkad.store.memory.Disk;
@@ -13,6 +15,7 @@ import dev.akkad.store.state.CheckpointStoreContract;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -21,6 +24,8 @@ import org.junit.jupiter.api.Test;
 
 /** Without faults the decorators behave like the disk; with a fault, exactly that fault happens. */
 final class DisksTest {
+    private final Pauses pauses = new Pauses(System::nanoTime);
+
     private static Points noPoints() {
         return new Points(new Random(1), reason -> {});
     }
@@ -31,7 +36,7 @@ final class DisksTest {
 
         @Override
         protected JournalLog open() {
-            return new LabJournal(disk.open().journal(), new DiskFault(), noPoints());
+            return new LabJournal(disk.open().journal(), new DiskFault(), noPoints(), pauses);
         }
     }
 
@@ -59,7 +64,7 @@ final class DisksTest {
     private final List<String> crashes = new ArrayList<>();
     private final Points points = new Points(new Random(1), crashes::add);
     private final JournalLog journal =
-            new LabJournal(new Disk(new DiskListener() {}).open().journal(), fault, points);
+            new LabJournal(new Disk(new DiskListener() {}).open().journal(), fault, points, pauses);
 
     private void append(long sequence) throws IOException {
         journal.append(List.of(new JournalLog.Record(sequence, sequence, Bytes.utf8("x"))), 0);
@@ -88,7 +93,7 @@ final class DisksTest {
 
     @Test
     void aHeldWriteGoesOnWhenAllIsHealed() throws Exception {
-        fault.hold(TimeUnit.MINUTES.toNanos(10));
+        pauses.hold(ActorKind.RAFT_JOURNAL, TimeUnit.MINUTES.toNanos(10));
         CompletableFuture<Void> write = CompletableFuture.runAsync(() -> {
             try {
                 append(1);
@@ -97,7 +102,9 @@ final class DisksTest {
             }
         });
 
-        fault.heal();
+        Eventually.holds("the write is blocked", () -> pauses.inForce().equals(Map.of("raft-journal", 1)));
+
+        pauses.heal();
 
         write.get(60, TimeUnit.SECONDS);
         assertThat(journal.lastSequence()).isEqualTo(1);
@@ -107,7 +114,7 @@ final class DisksTest {
     void aCrashBeforeAWriteLosesItAndACrashAfterKeepsIt() throws IOException {
         List<Long> seen = new ArrayList<>();
         Points watching = new Points(new Random(1), reason -> seen.add(journal.lastSequence()));
-        JournalLog watched = new LabJournal(journal, new DiskFault(), watching);
+        JournalLog watched = new LabJournal(journal, new DiskFault(), watching, pauses);
         watching.enableAll("raftBeforeSave=panic;raftAfterSave=panic");
 
         watched.append(List.of(new JournalLog.Record(1, 1, Bytes.utf8("x"))), 0);

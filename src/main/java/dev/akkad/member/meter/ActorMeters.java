@@ -42,8 +42,16 @@ public final class ActorMeters {
      */
     public record Event(long number, long at, Kind kind, String actor, String text) {}
 
-    /** @param restarts by the names that supervisors use */
-    public record Snapshot(long at, List<Mailbox> mailboxes, Map<String, Long> restarts, List<Event> events) {}
+    /**
+     * @param restarts by the names that supervisors use
+     * @param paused by the names that the lab uses, each with the number of writes that its pause blocks
+     */
+    public record Snapshot(
+            long at,
+            List<Mailbox> mailboxes,
+            Map<String, Long> restarts,
+            Map<String, Integer> paused,
+            List<Event> events) {}
 
     private final Deque<Event> events = new ArrayDeque<>();
     private final Map<String, Long> restarts = new TreeMap<>();
@@ -53,6 +61,7 @@ public final class ActorMeters {
 
     private volatile LongSupplier clockMillis = () -> 0;
     private volatile Supplier<List<Mailbox>> mailboxes = List::of;
+    private volatile Supplier<Map<String, Integer>> paused = Map::of;
     private long eventCount;
 
     public void bindClock(LongSupplier monotonicMillis) {
@@ -61,6 +70,10 @@ public final class ActorMeters {
 
     public void bindMailboxes(Supplier<List<Mailbox>> all) {
         mailboxes = all;
+    }
+
+    public void bindPaused(Supplier<Map<String, Integer>> all) {
+        paused = all;
     }
 
     public synchronized void injected(String fault) {
@@ -113,7 +126,7 @@ public final class ActorMeters {
     public Snapshot snapshot() {
         List<Mailbox> all = mailboxes.get(); // outside the lock, because it walks every queue
         synchronized (this) {
-            return new Snapshot(clockMillis.getAsLong(), all, Map.copyOf(restarts), List.copyOf(events));
+            return new Snapshot(clockMillis.getAsLong(), all, Map.copyOf(restarts), paused.get(), List.copyOf(events));
         }
     }
 }
