@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 /** One request to {@code /api} and its answer. The answering methods may be called on any thread. */
 public final class Exchange {
@@ -59,14 +59,15 @@ public final class Exchange {
     private final HttpExchange http;
     private final Reservation reservation;
     private final Executor loop;
-    private final Supplier<Credentials> caller;
+    private final Function<Exchange, Credentials> caller;
+    private volatile String whyTokenIsInvalid = "This member does not know your login. It may have restarted.";
     private volatile boolean isOver;
     private final CompletableFuture<Optional<EtcdError>> decision = new CompletableFuture<>();
     private int linesMissed;
     private Runnable onEnd = () -> {};
 
     /** @param caller is asked anew for each check, so that a stream ends with its login */
-    public Exchange(HttpExchange http, Reservation reservation, Executor loop, Supplier<Credentials> caller) {
+    public Exchange(HttpExchange http, Reservation reservation, Executor loop, Function<Exchange, Credentials> caller) {
         this.http = http;
         this.reservation = reservation;
         this.loop = loop;
@@ -75,7 +76,17 @@ public final class Exchange {
     }
 
     Credentials caller() {
-        return caller.get();
+        return caller.apply(this);
+    }
+
+    /** The viewer is told this if its token is refused. */
+    void loginHasEnded(String why) {
+        whyTokenIsInvalid = why;
+    }
+
+    /** Names the cluster, so that a page notices when another answers at the same address. Call on the loop. */
+    public void identify(String cluster) {
+        http.setHeader("Akkad-Cluster", cluster);
     }
 
     RequestHead request() {
@@ -84,14 +95,22 @@ public final class Exchange {
 
     /** A parameter in base64url; empty if it is absent. @throws IllegalArgumentException if it is malformed */
     Bytes bytes(String name) {
-        return Bytes.wrap(Base64.getUrlDecoder().decode(request().parameter(name, "")));
+        try {
+            return Bytes.wrap(Base64.getUrlDecoder().decode(request().parameter(name, "")));
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("The parameter " + name + " must be in base64url.", e);
+        }
     }
 
     /** 0 if it is absent. @throws IllegalArgumentException if it is malformed or negative */
     long number(String name) {
-        long number = Long.parseLong(request().parameter(name, "0"));
-        Checks.require(number >= 0, "%s: %d (expected: not negative)", name, number);
-        return number;
+        String text = request().parameter(name, "0");
+        Checks.require(
+                text.matches("\\d{1,19}") && Long.parseUnsignedLong(text) >= 0,
+                "\"%s\" is not a whole number from 0 to %,d.",
+                text,
+                Long.MAX_VALUE);
+        return Long.parseLong(text);
     }
 
     /** Reads a short JSON body. Another site's form cannot send that type without the browser asking us first. */
@@ -218,8 +237,12 @@ public final class Exchange {
     }
 
     void refuse(EtcdError error) {
+        refuse(error, error == EtcdError.INVALID_TOKEN ? whyTokenIsInvalid : error.text());
+    }
+
+    void refuse(EtcdError error, String text) {
         decision.complete(Optional.of(error));
-        fail(STATUS.getOrDefault(error, UNAVAILABLE), error.text());
+        fail(STATUS.getOrDefault(error, UNAVAILABLE), text);
     }
 
     /** In a stream this is its last line. */

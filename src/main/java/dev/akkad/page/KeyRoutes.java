@@ -14,6 +14,7 @@ import dev.akkad.mvcc.KeyRange;
 import dev.akkad.mvcc.KeyValue;
 import dev.akkad.mvcc.KeyVersion;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -23,15 +24,14 @@ final class KeyRoutes {
     private static final int CHANGES_MAX = 50;
     private static final int RANGES_MAX = 50;
     private static final int LARGEST = 3;
-    private static final long LARGEST_KEPT_MILLIS = 60_000;
+    private static final int LARGEST_KEPT_PASSES = 10;
     private static final long PROGRESS_MILLIS = 250;
+    private static final String OVERTAKEN = "A compaction has overtaken this read. Trying again.";
 
     private final Inspection member;
     private final Workers workers;
     /** On the thread of long reads only. */
-    private @Nullable ObjectNode largest;
-
-    private long largestMillis;
+    private @Nullable Largest largest;
 
     KeyRoutes(Inspection member, Workers workers) {
         this.member = member;
@@ -54,20 +54,32 @@ final class KeyRoutes {
                 exchange.then(done -> {}),
                 (keys, ranges) -> workers.brief(exchange, () -> {
                     if (asked > keys.revision()) {
-                        exchange.refuse(EtcdError.FUTURE_REVISION);
+                        exchange.refuse(
+                                EtcdError.FUTURE_REVISION,
+                                text("Revision %,d does not exist yet. The newest is %,d.", asked, keys.revision()));
                     } else if (asked != 0 && asked < keys.compactRevision()) {
-                        exchange.refuse(EtcdError.COMPACTED);
+                        refuseCompacted(exchange, asked, keys.compactRevision());
                     } else {
                         read.accept(new View(keys, ranges, asked == 0 ? keys.revision() : asked));
                     }
                 }));
     }
 
+    private static void refuseCompacted(Exchange exchange, long asked, long oldest) {
+        exchange.refuse(
+                EtcdError.COMPACTED,
+                text("Revision %,d has been compacted. The oldest one left is %,d.", asked, oldest));
+    }
+
+    private static String text(String format, long asked, long limit) {
+        return String.format(Locale.ROOT, format, asked, limit);
+    }
+
     /** Answers unless a compaction has overtaken the read, which may then have missed keys. */
     private static void answer(Exchange exchange, View view, ObjectNode json) {
         long compacted = view.keys().compactRevision();
         if (compacted > view.revision()) {
-            exchange.refuse(EtcdError.COMPACTED);
+            exchange.fail(Exchange.UNAVAILABLE, OVERTAKEN);
         } else {
             exchange.answer(json.put("revision", view.revision()).put("compacted", compacted));
         }
@@ -197,29 +209,50 @@ final class KeyRoutes {
         });
     }
 
-    /** What fills the store. The pass is slow, so its result serves all viewers for a minute. */
+    /**
+     * The result of a pass over the store.
+     *
+     * @param at when it began, by the wall clock
+     * @param keptUntil by the monotonic clock
+     */
+    private record Largest(ArrayNode folders, long revision, long compacted, long at, long keptUntil) {
+        /** A compaction changes what takes room at once, and writes only by and by. */
+        boolean serves(KeyBrowser keys, long now) {
+            return compacted == keys.compactRevision() && (revision == keys.revision() || now < keptUntil);
+        }
+    }
+
+    /** What fills the store. A pass may be slow, so its result serves all viewers for ten times as long as it took. */
     void largest(Exchange exchange) {
         member.browse(
                 exchange.caller(),
                 KeyRange.prefixed(Bytes.EMPTY),
                 exchange.then(done -> {}),
                 keys -> workers.lengthy(exchange, () -> {
-                    if (largest == null || member.clock().monotonicMillis() - largestMillis > LARGEST_KEPT_MILLIS) {
-                        long compacted = keys.compactRevision();
-                        ObjectNode json = Json.object();
-                        ArrayNode rows = json.putArray("folders");
-                        keys.largestFolders(LARGEST)
-                                .forEach(folder -> rows.addObject()
-                                        .put("name", Json.key(folder.getKey()))
-                                        .put("bytes", folder.getValue()));
-                        if (keys.compactRevision() != compacted) {
-                            exchange.refuse(EtcdError.COMPACTED);
-                            return;
-                        }
-                        largest = json;
-                        largestMillis = member.clock().monotonicMillis();
+                    Largest kept = largest;
+                    Largest found =
+                            kept != null && kept.serves(keys, member.clock().monotonicMillis()) ? kept : pass(keys);
+                    largest = found;
+                    if (found.compacted() != keys.compactRevision()) {
+                        exchange.fail(Exchange.UNAVAILABLE, OVERTAKEN);
+                        return;
                     }
-                    exchange.answer(largest);
+                    ObjectNode json = Json.object().set("folders", found.folders());
+                    boolean isOutdated = found.equals(kept) && found.revision() != keys.revision();
+                    exchange.answer(isOutdated ? json.put("outdated", found.at()) : json);
                 }));
+    }
+
+    private Largest pass(KeyBrowser keys) {
+        long revision = keys.revision();
+        long compacted = keys.compactRevision();
+        long at = member.clock().wallMillis();
+        long began = member.clock().monotonicMillis();
+        ArrayNode rows = Json.object().arrayNode();
+        keys.largestFolders(LARGEST)
+                .forEach(folder ->
+                        rows.addObject().put("name", Json.key(folder.getKey())).put("bytes", folder.getValue()));
+        long ended = member.clock().monotonicMillis();
+        return new Largest(rows, revision, compacted, at, ended + LARGEST_KEPT_PASSES * (ended - began));
     }
 }

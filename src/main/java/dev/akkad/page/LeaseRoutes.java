@@ -13,7 +13,6 @@ import dev.akkad.member.node.Inspection;
 import dev.akkad.mvcc.KeyRange;
 import dev.akkad.mvcc.KeyVersion;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -54,7 +53,7 @@ final class LeaseRoutes {
             List<Long> ids = page.map(response -> ((Response.LeaseLeases) response).ids())
                     .orElseGet(() ->
                             found.ids().stream().skip(skip).limit(LEASES_SHOWN).toList());
-            answer(exchange, found, ids, page.isPresent());
+            answer(exchange, search, found, ids, page.isPresent());
         }));
     }
 
@@ -69,7 +68,8 @@ final class LeaseRoutes {
 
     private record TimeLeft(long id, long seconds) {}
 
-    private void answer(Exchange exchange, LeaseBrowser.Found found, List<Long> ids, boolean isLeadersPage) {
+    private void answer(
+            Exchange exchange, Bytes search, LeaseBrowser.Found found, List<Long> ids, boolean isLeadersPage) {
         List<CompletableFuture<TimeLeft>> asked =
                 ids.stream().map(this::timeLeft).toList();
         CompletableFuture<Void> answered = CompletableFuture.allOf(asked.toArray(CompletableFuture<?>[]::new));
@@ -81,7 +81,7 @@ final class LeaseRoutes {
             if (isOrdered && areKnown) {
                 times.sort(Comparator.comparingLong(TimeLeft::seconds));
             }
-            exchange.answer(json(leases, found, times).put("ordered", isOrdered));
+            exchange.answer(json(leases, search, found, times).put("ordered", isOrdered));
         }));
     }
 
@@ -102,32 +102,31 @@ final class LeaseRoutes {
         return answer.completeOnTimeout(Optional.empty(), LEADER_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    private static ObjectNode json(LeaseBrowser leases, LeaseBrowser.Found found, List<TimeLeft> times) {
+    private static ObjectNode json(LeaseBrowser leases, Bytes search, LeaseBrowser.Found found, List<TimeLeft> times) {
         ObjectNode json = Json.object()
                 .put("total", found.ids().size())
                 .put("totalQueues", found.queues().size())
                 .put("partial", found.isPartial());
         ArrayNode rows = json.putArray("leases");
-        times.forEach(time -> addLease(rows, leases, time));
+        times.forEach(time -> addLease(rows, leases, search, time));
         ArrayNode queues = json.putArray("queues");
         List<Bytes> names = found.queues().stream().limit(QUEUES_SHOWN).toList();
         names.forEach(name -> addQueue(queues, leases, name, VISITS_MAX / names.size()));
         return json;
     }
 
-    private static void addLease(ArrayNode rows, LeaseBrowser leases, TimeLeft time) {
+    private static void addLease(ArrayNode rows, LeaseBrowser leases, Bytes search, TimeLeft time) {
         Lease lease = leases.lease(time.id());
         if (lease == null) {
             return;
         }
-        Collection<Bytes> attached = leases.keys(lease.id());
         ArrayNode keys = rows.addObject()
                 .put("id", Long.toHexString(lease.id()))
                 .put("granted", lease.ttlSeconds())
                 .put("left", time.seconds() == UNKNOWN ? null : Long.valueOf(time.seconds()))
-                .put("count", attached.size())
+                .put("count", leases.keys(lease.id()).size())
                 .putArray("keys");
-        attached.stream().limit(KEYS_SHOWN).map(Json::key).forEach(keys::add);
+        leases.keys(lease.id(), search, KEYS_SHOWN, VISITS_MAX).forEach(key -> keys.add(Json.key(key)));
     }
 
     /** A count of 0 means that there are too many candidates to tell the holder. */

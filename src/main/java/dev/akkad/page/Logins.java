@@ -43,16 +43,22 @@ final class Logins {
         this.certificatesNameUsers = certificatesNameUsers;
     }
 
-    Credentials of(RequestHead request) {
+    /** An ended login is kept, so that each of its requests can be told why. */
+    Credentials of(Exchange exchange) {
+        RequestHead request = exchange.request();
         String token = request.header("Authorization");
-        Login login = token == null ? null : logins.remove(token);
-        long now = member.clock().monotonicMillis();
-        if (token != null
-                && login != null
-                && login.authRevision() == member.authRevision()
-                && now - login.usedMillis() < IDLE_MILLIS_MAX) {
-            logins.put(token, new Login(login.user(), login.authRevision(), now));
-            return Credentials.of(null, login.user());
+        Login login = token == null ? null : logins.get(token);
+        if (token != null && login != null) {
+            long now = member.clock().monotonicMillis();
+            if (login.authRevision() != member.authRevision()) {
+                exchange.loginHasEnded("Your login has ended, because users or roles have changed.");
+            } else if (now - login.usedMillis() >= IDLE_MILLIS_MAX) {
+                exchange.loginHasEnded("Your login has ended, because it was unused for an hour.");
+            } else {
+                logins.remove(token);
+                logins.put(token, new Login(login.user(), login.authRevision(), now));
+                return Credentials.of(null, login.user());
+            }
         }
         SSLSession tls = certificatesNameUsers ? request.tls() : null;
         return Credentials.of(token, tls == null ? "" : TlsContext.commonName(tls));

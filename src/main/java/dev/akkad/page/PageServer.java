@@ -173,9 +173,10 @@ public final class PageServer {
         audit.read(exchange);
         member.member().as(exchange.caller()).authorize(privilege, exchange.then(allowed -> {
             try {
+                exchange.identify(recorder.identity());
                 then.run();
             } catch (IllegalArgumentException malformed) {
-                exchange.fail(Exchange.BAD_REQUEST, "malformed parameter: " + malformed.getMessage());
+                exchange.fail(Exchange.BAD_REQUEST, String.valueOf(malformed.getMessage()));
             }
         }));
     }
@@ -206,7 +207,7 @@ public final class PageServer {
             assets.serve(http);
             return;
         }
-        Exchange exchange = new Exchange(http, reservation, loop::execute, () -> logins.of(request));
+        Exchange exchange = new Exchange(http, reservation, loop::execute, logins::of);
         String name = request.method() + " " + path;
         Consumer<Exchange> route = routes.get(name);
         Startup startup = member.member().startup();

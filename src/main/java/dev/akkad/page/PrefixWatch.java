@@ -16,7 +16,8 @@ final class PrefixWatch implements WatchListener {
     private static final int EVENTS_A_SECOND = 50;
     private static final int CREDIT = 4096;
 
-    private static final int KEY_BYTES_MAX = 256;
+    /** Of the keys in one line, which may exceed it by one. */
+    private static final int KEY_BYTES_A_SECOND = 16 << 10;
 
     private final Exchange exchange;
     private final WatchStream watch;
@@ -24,6 +25,7 @@ final class PrefixWatch implements WatchListener {
     /** As the line will show them, because an event would retain its value. */
     private final List<ObjectNode> kept = new ArrayList<>();
 
+    private int keptBytes;
     private long more;
     private int spent;
     private boolean isCreated;
@@ -40,9 +42,11 @@ final class PrefixWatch implements WatchListener {
     @Override
     public synchronized void onResponse(WatchResponse response) {
         if (response.canceled()) {
+            // A watch that a compaction has overtaken may simply begin again.
+            boolean isOvertaken = response.compactRevision() != 0;
             exchange.fail(
-                    Exchange.FORBIDDEN,
-                    response.compactRevision() != 0 ? EtcdError.COMPACTED.text() : response.cancelReason());
+                    isOvertaken ? Exchange.UNAVAILABLE : Exchange.FORBIDDEN,
+                    isOvertaken ? EtcdError.COMPACTED.text() : response.cancelReason());
         }
         isCreated = true;
         spent += response.credit();
@@ -50,14 +54,19 @@ final class PrefixWatch implements WatchListener {
             watch.request(spent);
             spent = 0;
         }
-        int room = Math.min(EVENTS_A_SECOND - kept.size(), response.events().size());
-        response.events().subList(0, room).forEach(each -> kept.add(json(each.event())));
-        more += response.eventCount() - room;
+        int taken = 0;
+        while (taken < response.events().size() && kept.size() < EVENTS_A_SECOND && keptBytes < KEY_BYTES_A_SECOND) {
+            Event event = response.events().get(taken++).event();
+            kept.add(json(event));
+            keptBytes += event.kv().key().length();
+        }
+        more += response.eventCount() - taken;
     }
 
     private static ObjectNode json(Event event) {
         return Json.object()
-                .put("key", Json.bytes(event.kv().key(), KEY_BYTES_MAX))
+                .put("key", Json.key(event.kv().key()))
+                .put("cut", Json.isCut(event.kv().key()))
                 .put("revision", event.kv().modRevision())
                 .put("deleted", event.type() != Event.Type.PUT)
                 .put("size", event.kv().value().length());
@@ -83,5 +92,6 @@ final class PrefixWatch implements WatchListener {
         boolean isSent = exchange.line(line.toString());
         more = isSent ? 0 : more + kept.size();
         kept.clear();
+        keptBytes = 0;
     }
 }

@@ -92,6 +92,12 @@ final class Recorder {
         Changes.between(before, state, (kind, text) -> events.note(view.now(), kind, text));
     }
 
+    /** Two clusters that were founded with the same flags have the same id, so that of the history is added. */
+    String identity() {
+        long history = member.lineage().id();
+        return Long.toHexString(member.settings().clusterId()) + "-" + (history == 0 ? "" : Long.toHexString(history));
+    }
+
     /** The last 15 minutes, and the present. */
     ObjectNode past() {
         ObjectNode line = present(
@@ -117,7 +123,8 @@ final class Recorder {
         ObjectNode line = Json.object()
                 .put("at", view.now())
                 .put("self", view.self().name())
-                .put("cluster", Long.toHexString(member.settings().clusterId()));
+                .put("cluster", Long.toHexString(member.settings().clusterId()))
+                .put("identity", identity());
         findings.write(line, view.self().endpoint(), member.member().isAuthEnabled());
         MemberJson.writeMembers(view, line);
         ArrayNode rows = line.putArray("samples");

@@ -139,7 +139,8 @@ final class PlaygroundHook {
             // The lab and the playground may end a member while it starts.
             boolean isAskedFor = wasStopped || code == ExitCode.STOPPED || code == LabHook.CRASHED;
             if (ready.isDone() || isAskedFor) {
-                out.println("member " + settings.name() + " exited with " + code + "; the playground can restart it");
+                String ending = code == LabHook.CRASHED ? "has crashed" : "exited with " + code;
+                out.println("member " + settings.name() + " " + ending + "; the playground can restart it");
             } else {
                 failedStart.complete(code);
             }

@@ -2,7 +2,8 @@
 /** @import { ActorEvent, Actors as Snapshot, Mailbox, ScreenProps } from './model.js' */
 /** @import { View } from './preact.js' */
 import { html, useRef, useState } from './preact.js';
-import { post, useAnswer } from './api.js';
+import { post } from './api.js';
+import { useAnswer } from './load.js';
 import { Answer } from './parts.js';
 import { count, number, span, sum, visible } from './text.js';
 
@@ -82,13 +83,15 @@ export function ActorTree({ actors, inject }) {
   /** @param {Kind} kind */
   const card = ({ path, title, job, name = nameOf(path), victim, restartsWith }) => {
     const boxes = actors.mailboxes.filter((box) => box.path === path);
-    const { living, waiting, rate, restarts } = figures(boxes, name, restartsWith);
+    const { living, waiting: queued, rate, restarts } = figures(boxes, name, restartsWith);
+    const blocked = actors.paused[victim ?? ''];
+    const waiting = queued + (blocked ?? 0);
     const last = actors.events.findLast(({ actor, at }) => actor === name && at > actors.at - MARKED_MILLIS);
     return html`<div class="actor" key=${path + restarts} role="group" aria-label=${title} data-state=${last?.kind}
         data-living=${living}>
       <p>
         <strong>${title}${path.endsWith('*') && ` × ${number(living)}`}</strong>
-        ${boxes.some(({ held }) => held) && html`<span class="badge warning">paused</span>`}
+        ${blocked !== undefined && html`<span class="badge warning">paused</span>`}
         ${last && html`<span class="badge ${EVENT_TONES[last.kind]}">${last.kind.toLowerCase()}</span>`}
       </p>
       <small>${job}</small>
@@ -127,7 +130,7 @@ export function ActorTree({ actors, inject }) {
     ${others('In the actor system of the Akka Cluster', '/system/')}`;
 }
 
-/** @param {{actors: Snapshot, children: View}} props the children say what to do while nothing has happened */
+/** @param {{actors: Snapshot, children: View}} props the children say what to do while no actor has failed */
 export function Supervision({ actors: { at: now, events }, children }) {
   /** @param {ActorEvent} event */
   const row = ({ number: key, at, kind, text }) => html`<li key=${key}><div>
@@ -135,8 +138,10 @@ export function Supervision({ actors: { at: now, events }, children }) {
   </div></li>`;
   return html`<section aria-labelledby="supervision">
     <h2 id="supervision">Failures and restarts <small>newest first</small></h2>
-    ${events.length ? html`<ul class="rows feed" tabindex="0">${events.toReversed().map(row)}</ul>`
-      : html`<p class="muted">No actor has failed. ${children}</p>`}
+    <ul class="rows feed" tabindex="0">
+      ${events.every(({ kind }) => kind === 'FAULT') && html`<li><div class="muted">No actor has failed. ${children}</div></li>`}
+      ${events.toReversed().map(row)}
+    </ul>
   </section>`;
 }
 
@@ -147,7 +152,8 @@ export function Actors({ live: { now, lab } }) {
   const inject = (fault, request) =>
     post(`lab/${fault}`, request).then(() => setRefusal(''), ({ message }) => setRefusal(message));
   const consoles = now.members.filter(({ name, report }) => name === now.self || /^https?:/.test(report?.page ?? ''));
-  return html`<${Answer} of=${useAnswer('actors', {}, 500)}>${(/** @type {{actors: Snapshot}} */ { actors }) => html`
+  const answer = useAnswer('actors', {}, { everyMillis: 500 });
+  return html`<${Answer} of=${answer}>${(/** @type {{actors: Snapshot}} */ { actors }) => html`
     <${Supervision} actors=${actors}>${lab ? 'Kill one below.' : 'With --lab, you can kill one here.'}<//>
     <section aria-labelledby="tree">
       <div class="heading">

@@ -1,11 +1,15 @@
-import { useEffect, useState } from './preact.js';
+// Requests to the member or the playground that has served this page.
 
 /** @typedef {Record<string, string | number | undefined>} Query */
 
 // In the tab's storage and not in a cookie, so that no other site or port can make the browser send it.
 const TOKEN = 'token';
 const UNAUTHORIZED = 401;
+const UNAVAILABLE = 503;
 const LOGOUT_MILLIS_MAX = 5000;
+
+let knownCluster = '';
+let whyLoginEnded = '';
 
 export class Refusal extends Error {
   /** @param {{status: number, error: string, startup?: any}} answer */
@@ -14,6 +18,31 @@ export class Refusal extends Error {
     this.status = status;
     this.startup = startup;
   }
+}
+
+/** Whether the same request may succeed later. Without a status, nobody has answered. @param {{status?: number}} error */
+export const isPassing = ({ status }) => !status || status === UNAVAILABLE;
+
+/**
+ * Loads the page anew if another cluster answers than before, so that nothing of the old one can stay on screen.
+ * @param {string | null} cluster its name grows once, when the members have agreed on the id of their history
+ */
+export function recognize(cluster) {
+  if (cluster === null) return;
+  if (!cluster.startsWith(knownCluster)) {
+    location.reload();
+    throw new Refusal({ status: UNAVAILABLE, error: 'Another cluster answers now.' });
+  }
+  knownCluster = cluster;
+}
+
+/** @param {ConstructorParameters<typeof Refusal>[0]} answer @param {string | null} token that the request has sent */
+function refusalOf(answer, token) {
+  if (answer.status === UNAUTHORIZED && token && token === sessionStorage.getItem(TOKEN)) {
+    sessionStorage.removeItem(TOKEN);
+    whyLoginEnded = answer.error;
+  }
+  return new Refusal(answer);
 }
 
 /**
@@ -31,11 +60,13 @@ async function send(path, parameters = {}, signal, body) {
     headers,
     method: body ? 'POST' : 'GET',
     body: body && JSON.stringify(body),
+  }).catch(() => {
+    throw new Error(`${location.host} does not answer.`);
   });
+  recognize(response.headers.get('Akkad-Cluster'));
   if (response.ok) return response;
-  if (response.status === UNAUTHORIZED && token === sessionStorage.getItem(TOKEN)) sessionStorage.removeItem(TOKEN);
   const { error, startup } = await response.json().catch(() => ({ error: response.statusText }));
-  throw new Refusal({ status: response.status, error, startup });
+  throw refusalOf({ status: response.status, error, startup }, token);
 }
 
 /** @type {(path: string, parameters?: Query, signal?: AbortSignal) => Promise<any>} */
@@ -49,6 +80,9 @@ export const download = async (path, parameters) => (await send(path, parameters
 
 /** False for a user whom a client certificate names. */
 export const hasLogin = () => sessionStorage.getItem(TOKEN) !== null;
+
+/** Empty unless the member has ended this tab's last login. */
+export const loginEnding = () => whyLoginEnded;
 
 /** @param {string} name @param {string} password */
 export async function logIn(name, password) {
@@ -69,6 +103,7 @@ export async function logOut() {
  * @param {AbortSignal} signal
  */
 export async function* lines(path, parameters, signal) {
+  const token = sessionStorage.getItem(TOKEN);
   const { body } = await send(path, parameters, signal);
   if (!body) return;
   const reader = body.pipeThrough(new TextDecoderStream()).getReader();
@@ -77,48 +112,8 @@ export async function* lines(path, parameters, signal) {
     const texts = (rest + piece.value).split('\n');
     rest = texts.pop() ?? '';
     for (const line of texts.map((text) => JSON.parse(text))) {
-      if (line.error) throw new Refusal(line);
+      if (line.error) throw refusalOf(line, token);
       yield line;
     }
   }
-}
-
-/** @param {number} millis */
-export const pause = (millis) => new Promise((resolve) => setTimeout(resolve, millis));
-
-/** @typedef {{data?: any, error?: Error & {status?: number}}} Result */
-
-/**
- * The state that `work` sets while the component shows these `inputs`.
- * @param {unknown[]} inputs
- * @param {(set: (data: any, error?: Error) => void, signal: AbortSignal) => Promise<void>} work
- * @returns {Result}
- */
-export function useWork(inputs, work) {
-  const name = JSON.stringify(inputs);
-  const [state, setState] = useState({ name: '', result: {} });
-  useEffect(() => {
-    const abort = new AbortController();
-    /** @param {Result} result */
-    const set = (result) => abort.signal.aborted || setState({ name, result });
-    work((data, error) => set({ data, error }), abort.signal).catch((error) => set({ error }));
-    return () => abort.abort();
-  }, [name]);
-  return state.name === name ? state.result : {};
-}
-
-/**
- * The answer to one request.
- * @param {string} path
- * @param {Query} parameters
- * @param {number} [everyMillis] repeats it while the page is visible
- */
-export function useAnswer(path, parameters, everyMillis) {
-  return useWork([path, parameters], async (set, signal) => {
-    do {
-      await ask(path, parameters, signal).then(set, (error) => set(undefined, error));
-      do await pause(everyMillis ?? 0);
-      while (everyMillis && document.hidden && !signal.aborted);
-    } while (everyMillis && !signal.aborted);
-  });
 }

@@ -2,13 +2,13 @@
 /** @import { Live, ScreenProps } from './model.js' */
 import { html, render, useEffect, useState } from './preact.js';
 import { Actors } from './actors.js';
-import { useWork } from './api.js';
 import { Clients } from './clients.js';
 import { Icon } from './icons.js';
 import { Help, onKey } from './keyboard.js';
 import { Keys } from './keys.js';
 import { Leases } from './leases.js';
 import { useLive } from './live.js';
+import { useWork } from './load.js';
 import { Account, Login } from './login.js';
 import { Now } from './now.js';
 import { Raft } from './raft.js';
@@ -20,7 +20,7 @@ import { Watches } from './watches.js';
 
 /** Only a member with --lab serves the module. @param {ScreenProps} props */
 function Lab(props) {
-  const { data } = useWork([], async (set) => set(await import('./lab.js')));
+  const { data } = useWork([], async (set) => set({ data: await import('./lab.js') }));
   return data && html`<${data.Lab} ...${props} />`;
 }
 

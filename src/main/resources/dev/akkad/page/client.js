@@ -1,6 +1,7 @@
 // The playground's client. It writes numbered keys, and after each checks that no acknowledged one is missing.
 import { html, useRef, useState } from './preact.js';
-import { pause, post } from './api.js';
+import { post } from './api.js';
+import { pause } from './load.js';
 import { count, number, visible } from './text.js';
 
 /** As many as one read of the playground returns. */

@@ -1,6 +1,6 @@
 // The clients that load this member most.
 import { html, useState } from './preact.js';
-import { useAnswer } from './api.js';
+import { useAnswer } from './load.js';
 import { Answer, Meter, Segments, Table, Tile } from './parts.js';
 import { count, millis, number, size, sum, visible } from './text.js';
 
@@ -68,6 +68,6 @@ function TopClients({ seconds, clients, others }) {
     </section>`;
 }
 
-export const Clients = () => html`<${Answer} of=${useAnswer('clients', {}, REFRESH_MILLIS)} denied=${ROOT_ONLY}>
+export const Clients = () => html`<${Answer} of=${useAnswer('clients', {}, { everyMillis: REFRESH_MILLIS })} denied=${ROOT_ONLY}>
   ${(/** @type {Usage} */ usage) => html`<${TopClients} ...${usage} />`}
 <//>`;

@@ -57,5 +57,6 @@ export function formatted(content, format) {
 /** The formats that fit a value, the likeliest first. @param {Content} content */
 export function formatsOf(content) {
   if (encryptionOf(content.binary)) return ['Hex', 'Text'];
-  return Object.keys(FORMATS).filter((format) => formatted(content, format) !== null);
+  const fitting = Object.keys(FORMATS).filter((format) => formatted(content, format) !== null);
+  return utf8(content.binary) === null ? [...fitting.filter((format) => format !== 'Text'), 'Text'] : fitting;
 }

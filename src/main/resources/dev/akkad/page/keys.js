@@ -1,8 +1,10 @@
 // The screen Keys: one folder, beside the value of the selected key.
 import { html, useLayoutEffect, useRef, useState } from './preact.js';
-import { lines, useAnswer, useWork } from './api.js';
+import { lines } from './api.js';
+import { Follow } from './follow.js';
 import { withFields } from './form.js';
-import { Answer, Key, folderOf, keyLink } from './parts.js';
+import { refresh, useAnswer, useData } from './load.js';
+import { Answer, AsOf, Key, folderOf } from './parts.js';
 import { go, link, spell, unspell } from './route.js';
 import { binaryOf, count, decode, encode, number, shown, size } from './text.js';
 import { Value } from './value.js';
@@ -13,10 +15,8 @@ import { Value } from './value.js';
  * @typedef {{keys: number, deleted: number, more: boolean, bytes: number, moreBytes: boolean}} Counts
  * @typedef {Counts & {name: string, cut: boolean, folder: boolean}} Entry
  * @typedef {{key: string, end: string, prefix: boolean}} KeyRange
- * @typedef {{key: string, revision: number, deleted: boolean, size: number} | {more: number}} Change
  */
 
-const WATCHED_KEPT = 100;
 const DENIED = 'Your roles do not let you read these keys.';
 
 /** Keeps the settings that hold for all folders. @type {(prefix: string, query: Query, more?: Query) => string} */
@@ -36,9 +36,11 @@ function Crumbs({ prefix, query }) {
 function Find({ prefix, query }) {
   const folder = folderOf(prefix);
   const typed = shown(prefix.slice(folder.length));
+  /** People paste whole keys too. @param {string} start */
+  const inFolder = (start) => (start.startsWith(folder) ? start : folder + start);
   const find = withFields(({ start, rev }) => go(start === typed
     ? folderLink(prefix, query, { rev, key: query.key })
-    : folderLink(folder + binaryOf(start), query, { rev })));
+    : folderLink(inFolder(binaryOf(start)), query, { rev })));
   const form = useRef(/** @type {HTMLFormElement | null} */ (null));
   useLayoutEffect(() => form.current?.reset(), [prefix, query.rev]);
   const label = folder ? 'Prefix in this folder' : 'Prefix';
@@ -107,68 +109,51 @@ function Rows({ rows, next, revision, prefix, query }) {
     </div>`;
 }
 
-/** @param {Place} props */
-function TotalSize({ prefix, query: { rev } }) {
-  const sum = useWork([prefix, rev], async (set, signal) => {
+/**
+ * Counting is too costly to follow every write, so its result says when it is out of date.
+ * @param {{of: import('./load.js').Result, newest: number}} props
+ */
+const Outdated = ({ of: { data, error, at, isLate }, newest }) => !error && !isLate && data?.revision < newest
+  && html`<${AsOf} at=${at}>The store is at revision ${number(newest)} now.<//>`;
+
+/** @param {Place & {newest: number}} props */
+function TotalSize({ prefix, query: { rev }, newest }) {
+  const sum = useData([prefix, rev], async (set, signal) => {
     for await (const line of lines('size', { prefix: encode(prefix), rev }, signal)) set(line);
   });
   return html`<${Answer} of=${sum} denied=${DENIED}>${() =>
-    html`<p>${size(sum.data.bytes)} in ${count(sum.data.keys, 'key')}${sum.data.done ? '.' : ' so far…'}</p>`}<//>`;
+    html`<p>${size(sum.data.bytes)} in ${count(sum.data.keys, 'key')}${sum.data.done ? '.' : ' so far…'}</p>`}<//>
+    <${Outdated} of=${sum} newest=${newest} />`;
 }
 
-/** @param {Change} change */
-function changeRow(change) {
-  if ('more' in change) return html`<li><div class="muted">and ${number(change.more)} more</div></li>`;
-  const key = decode(change.key);
-  return html`<li><a href=${keyLink(key)}>
-    <${Key} bytes=${key} />
-    <span class="muted">${change.deleted ? 'deleted' : size(change.size)} at ${number(change.revision)}</span>
-  </a></li>`;
-}
-
-/** @param {{prefix: string}} props */
-function Watch({ prefix }) {
-  const watched = useWork([prefix], async (set, signal) => {
-    /** @type {Change[]} */
-    let changes = [];
-    for await (const { events, more } of lines('follow', { prefix: encode(prefix) }, signal)) {
-      changes = [...(more ? [{ more }] : []), ...events.reverse(), ...changes].slice(0, WATCHED_KEPT);
-      set(changes);
-    }
-    throw new Error('ended');
-  });
-  return html`<h3>Events, newest first</h3>
-    <${Answer} of=${watched} denied="To watch a folder, you need to be able to read all of it.">
-      ${() => watched.data.length === 0
-        ? html`<p class="muted">None yet.</p>`
-        : html`<ul class="rows long">${watched.data.map(changeRow)}</ul>`}
-    <//>`;
-}
-
-/** @param {Place & {turn: number, onRefresh: () => void}} props */
-function Folder({ prefix, query, turn, onRefresh }) {
+/** @param {Place & {newest: number}} props the newest revision, or 0 while an older one is chosen */
+function Folder({ prefix, query, newest }) {
   const [isSummed, setSummed] = useState(false);
   const [isWatched, setWatched] = useState(false);
-  const { rev, deleted } = query;
-  const page = useAnswer('folders', { prefix: encode(prefix), from: encode(unspell(query.from)), rev, deleted, turn });
+  const [follows, onChange] = useState(0);
+  const { rev, deleted, from } = query;
+  const page = useAnswer('folders', { prefix: encode(prefix), from: encode(unspell(from)), rev, deleted }, { follows });
   const toggleDeleted = () => go(link('keys', spell(prefix), { ...query, deleted: deleted ? '' : '1' }));
+  /** It stays in this folder, so that the watch goes on. @param {string} key */
+  const linkOf = (key) => link('keys', spell(prefix), { deleted, from, key: spell(key) });
   return html`<div class="controls">
-      <button data-key="r" onClick=${onRefresh}>Refresh</button>
+      <button data-key="r" onClick=${refresh}>Refresh</button>
       <button aria-pressed=${Boolean(deleted)} onClick=${toggleDeleted}>Show deleted</button>
       <button data-key="b" aria-pressed=${isSummed} onClick=${() => setSummed(!isSummed)}>Total size</button>
       <button data-key="w" aria-pressed=${isWatched} onClick=${() => setWatched(!isWatched)}>Watch</button>
     </div>
-    ${isSummed && html`<${TotalSize} prefix=${prefix} query=${query} />`}
+    ${isSummed && html`<${TotalSize} prefix=${prefix} query=${query} newest=${newest} />`}
     ${page.data?.readable && html`<${Readable} ...${page.data.readable} query=${query} />`}
     <${Answer} of=${page} denied=${DENIED}>
       ${() => html`<${Rows} ...${page.data} prefix=${prefix} query=${query} />`}
     <//>
-    ${isWatched && html`<${Watch} prefix=${prefix} />`}`;
+    ${isWatched ? html`<${Follow} prefix=${prefix} linkOf=${linkOf} onChange=${() => onChange((turn) => turn + 1)} />`
+      : html`<${Outdated} of=${page} newest=${newest} />`}`;
 }
 
 /** @param {{live: {samples: import('./value.js').Sample[]}, route: {path: string, query: Query}}} props */
 export function Keys({ live, route: { path, query } }) {
-  const [turn, setTurn] = useState(0);
+  const newest = query.rev ? 0 : live.samples.at(-1)?.revision;
   const prefix = unspell(path);
   const up = query.key
     ? folderLink(prefix, query, { from: query.from })
@@ -177,10 +162,10 @@ export function Keys({ live, route: { path, query } }) {
     <section aria-label="Keys" data-escape=${up}>
       <${Crumbs} prefix=${prefix} query=${query} />
       <${Find} prefix=${prefix} query=${query} />
-      <${Folder} key=${prefix} prefix=${prefix} query=${query} turn=${turn} onRefresh=${() => setTurn(turn + 1)} />
+      <${Folder} key=${prefix} prefix=${prefix} query=${query} newest=${newest} />
       <small>From this member's local copy, which may be behind.</small>
     </section>
-    ${query.key && html`<${Value} key="${turn} ${query.key}" name=${unspell(query.key)} back=${up} path=${path}
-      query=${query} samples=${live.samples} />`}
+    ${query.key && html`<${Value} key=${query.key} name=${unspell(query.key)} back=${up} path=${path}
+      query=${query} samples=${live.samples} newest=${newest} />`}
   </div>`;
 }

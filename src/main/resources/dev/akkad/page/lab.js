@@ -1,6 +1,7 @@
 // Served only by a member that was started with --lab.
 import { html, useState } from './preact.js';
-import { post, useAnswer } from './api.js';
+import { post } from './api.js';
+import { useAnswer } from './load.js';
 import { Now } from './now.js';
 import { Answer } from './parts.js';
 import { span, visible } from './text.js';
@@ -60,7 +61,7 @@ function InForce({ faults, act }) {
 
 export function Lab({ live, route }) {
   const [told, tell] = useState('');
-  const state = useAnswer('lab', {}, 500);
+  const state = useAnswer('lab', {}, { everyMillis: 500 });
   const act = async ([fault, body]) => {
     const text = await post(`lab/${fault}`, body).then(({ done }) => done, ({ message }) => message);
     tell(text);

@@ -1,10 +1,10 @@
 // The screen Leases, with the locks and elections that are built on them.
 import { html } from './preact.js';
-import { useAnswer } from './api.js';
 import { withFields } from './form.js';
+import { useAnswer } from './load.js';
 import { Answer, Key, Meter, Table, keyLink } from './parts.js';
 import { go, link } from './route.js';
-import { binaryOf, count, decode, encode, number, span } from './text.js';
+import { binaryOf, count, decode, duration, encode, number } from './text.js';
 
 /**
  * @typedef {{id: string, left: number | null, granted: number, keys: string[], count: number}} Lease
@@ -48,9 +48,10 @@ const Queues = ({ title, holder, queues }) => queues.length > 0 && html`<section
 function leaseRow({ id, left, granted, keys, count: attached }) {
   const timeLeft = left === null
     ? 'unknown'
-    : html`<${Meter} total=${granted} parts=${[left]} />${span(left * 1000)}`;
+    : html`<${Meter} total=${granted} parts=${[left]} />${duration(left)}`;
   const names = attached ? [keys.map((key) => keyLine(decode(key))), andMore(attached - keys.length)] : 'none';
-  return { cells: [html`<code>${id}</code>`, timeLeft, span(granted * 1000), names] };
+  const ttl = html`${duration(granted)}${granted >= 60 && html`<small>${number(granted)} s</small>`}`;
+  return { cells: [html`<code>${id}</code>`, timeLeft, ttl, names] };
 }
 
 /** @param {Place & {leases: Lease[], total: number, ordered: boolean}} props */
@@ -91,7 +92,7 @@ const LocksAndElections = ({ queues, totalQueues, partial }) => html`
 export function Leases({ route: { query } }) {
   const search = query.search ?? '';
   const skip = Number(query.skip) || 0;
-  const answer = useAnswer('leases', { skip, search: encode(binaryOf(search)) }, REFRESH_MILLIS);
+  const answer = useAnswer('leases', { skip, search: encode(binaryOf(search)) }, { everyMillis: REFRESH_MILLIS });
   const submit = withFields(({ text }) => go(link('leases', '', { search: text.trim() })));
   return html`<form class="search" role="search" onSubmit=${submit}>
       <input name="text" type="search" aria-label="Lease ID or key" placeholder="Lease ID, or part of a key"

@@ -1,7 +1,8 @@
 // What the member says once a second, and the last 15 minutes of it.
 /** @import { ClusterEvent, Line, Live, Startup } from './model.js' */
 import { useEffect, useState } from './preact.js';
-import { lines, pause, useWork } from './api.js';
+import { lines, recognize } from './api.js';
+import { pause, refresh, useWork } from './load.js';
 
 const KEPT = 900;
 const SILENCE_MILLIS_MAX = 4000;
@@ -54,6 +55,7 @@ async function read(signal, onLine) {
   try {
     for await (const line of lines('now', {}, AbortSignal.any([signal, silence.signal]))) {
       watch();
+      recognize(line.identity);
       onLine(line);
     }
     return {};
@@ -72,10 +74,14 @@ export function useLive(logins) {
   // A tab that nobody sees gives its stream back.
   const [isHidden, setHidden] = useState(document.hidden);
   useEffect(() => document.addEventListener('visibilitychange', () => setHidden(document.hidden)), []);
-  const { data } = useWork([logins, isHidden], async (set, signal) => {
+  const { data } = useWork([logins, isHidden], async (show, signal) => {
+    /** @param {Live} live */
+    const set = (live) => show({ data: live });
     for (let wait = 1; !isHidden && !signal.aborted; wait = Math.min(RETRY_SECONDS_MAX, 2 * wait)) {
       const { status, message = '', startup } = await read(signal, (line) => {
         wait = 1;
+        // The member may have restarted meanwhile.
+        if (line.first && remembered.now) refresh();
         remembered = next(remembered, line);
         set(remembered);
       });

@@ -1,5 +1,5 @@
 import { html, useState } from './preact.js';
-import { hasLogin, logIn, logOut } from './api.js';
+import { hasLogin, logIn, loginEnding, logOut } from './api.js';
 import { withFields } from './form.js';
 import { visible } from './text.js';
 
@@ -8,11 +8,11 @@ export function Login({ onDone }) {
   const [failure, setFailure] = useState('');
   const submit = withFields(({ user, password }) => logIn(user, password).then(
     onDone,
-    ({ status, message }) => setFailure(status ? message : 'This member does not answer.'),
+    ({ message }) => setFailure(message),
   ));
   return html`<section class="login" aria-labelledby="login">
     <h2 id="login">Log in</h2>
-    <p class="muted">This cluster has authentication enabled.</p>
+    <p class="muted">${loginEnding() || 'This cluster has authentication enabled.'}</p>
     <form onSubmit=${submit}>
       <label>User <input name="user" autocomplete="username" required /></label>
       <label>Password <input name="password" type="password" autocomplete="current-password" required /></label>

@@ -81,6 +81,8 @@ export interface Line {
   at: number;
   self: string;
   cluster: string;
+  /** The same as the header Akkad-Cluster. */
+  identity: string;
   verdict: Finding;
   findings: Finding[];
   members: Member[];
@@ -161,6 +163,8 @@ export interface Actors {
   at: number;
   mailboxes: Mailbox[];
   restarts: Record<string, number>;
+  /** By their names in the lab, each with the number of writes that its pause blocks. */
+  paused: Record<string, number>;
   events: ActorEvent[];
 }
 
@@ -170,6 +174,10 @@ export interface SceneMember {
   /** Absent if it runs in the playground's own process. */
   pid?: number;
   exitCode?: number;
+  /** Whether its process has answered before, and does not now. */
+  silent?: boolean;
+  /** In place of the scene: what it last said, if it ever has. */
+  last?: SceneMember['scene'];
   /** Absent if it does not answer. */
   scene?: Pick<Report, 'role' | 'term' | 'commit' | 'last' | 'terms'> & {
     at: number;

@@ -1,7 +1,14 @@
 // What the playground says of a pair with a witness.
-/** @import { Scene } from './model.js' */
+/** @import { Scene, SceneMember } from './model.js' */
 
 /** @typedef {{changeIndex: number, claimant?: string}} Witness the claim for the current pairing, if there is one */
+
+/** @param {SceneMember} member */
+export const termOf = ({ scene }) => scene?.term ?? 0;
+
+/** One that is paused or cut off still takes itself for the leader, but of an older term. @param {SceneMember[]} members */
+export const leaderOf = (members) =>
+  members.filter(({ scene }) => scene?.role === 'leader').sort((one, other) => termOf(other) - termOf(one)).at(0);
 
 /**
  * The latest that any member has known, because the owner of a claim may be down, and the other behind.
@@ -11,7 +18,7 @@
  */
 export function witnessOf(before, { members }) {
   let known = before;
-  for (const { name, scene } of members) {
+  for (const { name, last, scene = last } of members) {
     if (!scene?.pair || members.length !== 2) continue;
     const { changeIndex, claim } = scene.pair;
     if (!known || changeIndex > known.changeIndex || (claim && changeIndex === known.changeIndex)) {
@@ -30,16 +37,16 @@ export function witnessOf(before, { members }) {
  */
 export function verdictOfPair({ members }, { claimant }, areConnected) {
   const states = members.map(({ scene }) => scene?.pair?.state);
-  const leaders = members.filter(({ scene }) => scene?.role === 'leader').map(({ name }) => name);
+  const leader = leaderOf(members)?.name;
   if (claimant) {
-    return leaders.includes(claimant)
+    return leader === claimant
       ? ['warning', 'One copy', `${claimant} has taken over, and is a quorum by itself until the other has rejoined.`]
       : ['failing', 'Waiting', `${claimant} owns the claim, and may have writes that the other lacks. Only it can go on.`];
   }
   if (areConnected) {
-    if (leaders.length === 0) return ['warning', 'No leader yet', 'Both members are connected, and a quorum is 2.'];
+    if (!leader) return ['warning', 'No leader yet', 'Both members are connected, and a quorum is 2.'];
     return states.every((state) => state === 'healthy')
-      ? ['good', 'Healthy', `${leaders[0]} is the leader, and either member may fail.`]
+      ? ['good', 'Healthy', `${leader} is the leader, and either member may fail.`]
       : ['warning', 'No failover', 'A member could not take over now. Its console says why.'];
   }
   return states.includes('waiting')

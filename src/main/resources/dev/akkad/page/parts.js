@@ -2,7 +2,9 @@
 /** @import { View } from './preact.js' */
 import { html } from './preact.js';
 import { link, spell } from './route.js';
-import { shown } from './text.js';
+import { dateTime, shown } from './text.js';
+
+const NAME_LENGTH_MAX = 120;
 
 /** @type {Record<string, string>} */
 const ROLE_TONES = {
@@ -10,6 +12,7 @@ const ROLE_TONES = {
   candidate: 'warning',
   'pre-candidate': 'warning',
   starting: 'warning',
+  silent: 'warning',
   down: 'failing',
 };
 
@@ -19,8 +22,12 @@ export const toneOf = (role) => ROLE_TONES[role] ?? '';
 /** @param {{role?: string}} props */
 export const Role = ({ role = 'unknown' }) => html`<span class="badge ${toneOf(role)}">${role}</span>`;
 
-/** @param {{bytes: string}} props */
-export const Key = ({ bytes }) => html`<span class="key">${shown(bytes)}</span>`;
+/** A long name keeps both ends, because names tend to differ at the last. @param {{bytes: string}} props */
+export function Key({ bytes }) {
+  const name = [...shown(bytes)];
+  if (name.length > NAME_LENGTH_MAX) name.splice(NAME_LENGTH_MAX / 2, name.length - NAME_LENGTH_MAX + 1, '…');
+  return html`<span class="key">${name.join('')}</span>`;
+}
 
 /** @param {string} key */
 export const folderOf = (key) => key.slice(0, key.lastIndexOf('/') + 1);
@@ -28,20 +35,24 @@ export const folderOf = (key) => key.slice(0, key.lastIndexOf('/') + 1);
 /** @param {string} key @param {object} [query] */
 export const keyLink = (key, query) => link('keys', spell(folderOf(key)), { ...query, key: spell(key) });
 
+/** Marks data that may no longer be true. @param {{at?: number, children: View}} props */
+export const AsOf = ({ at, children }) => at && html`<p class="warning as-of">As of ${dateTime(at)}. ${children}</p>`;
+
 /**
  * Shows `children(data)` once the answer is there.
  * @template T
  * @param {object} props
- * @param {{data?: T, error?: {status?: number, message: string}}} props.of
+ * @param {Omit<import('./load.js').Result, 'data'> & {data?: T}} props.of
  * @param {string} [props.denied] what a refusal for want of rights means
  * @param {(data: T) => View} props.children
  */
-export function Answer({ of: { data, error }, denied, children }) {
+export function Answer({ of: { data, error, at, isLate }, denied, children }) {
   if (error?.status === 403 && denied) return html`<p class="empty" role="alert">${denied}</p>`;
   if (error) {
     return html`<p class="failing" role="alert">${error.status ? error.message : 'This member does not answer.'}</p>`;
   }
-  return data ? children(data) : html`<p class="muted">Loading…</p>`;
+  if (!data) return html`<p class="muted">Loading…</p>`;
+  return html`${isLate && html`<${AsOf} at=${at}>Waiting for newer data.<//>`}${children(data)}`;
 }
 
 /** @param {{columns: string[], numeric?: string[], rows: {cells: View[]}[]}} props */

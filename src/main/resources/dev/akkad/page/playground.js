@@ -1,16 +1,17 @@
 // The playground of `akkad local --lab`: the real cluster, drawn live, with a button for each way to break it.
 /** @import { SceneMember } from './model.js' */
 /** @import { Stage } from './scene.js' */
-import { html, render, useEffect, useState } from './preact.js';
+import { html, render, useState } from './preact.js';
 import { ActorTree, Supervision } from './actors.js';
-import { ask, hasLogin, pause, post, useWork } from './api.js';
+import { ask, hasLogin, post } from './api.js';
 import { Client, useClient } from './client.js';
 import { membersAt } from './film.js';
 import { withFields } from './form.js';
 import { Icon } from './icons.js';
+import { useData } from './load.js';
 import { Account, Login } from './login.js';
 import { Logs } from './logs.js';
-import { Segments } from './parts.js';
+import { AsOf, Segments } from './parts.js';
 import { useFrames } from './player.js';
 import { Legend, Ring } from './ring.js';
 import { link, useRoute } from './route.js';
@@ -26,25 +27,16 @@ import { ThemeButton } from './theme.js';
  * @property {ReturnType<typeof useClient>} client
  */
 
-const [POLL_MILLIS, RETRY_MILLIS] = [100, 1000];
+const POLL_MILLIS = 100;
 /** The ring is drawn this late, so that a message is known before it leaves. */
 const LAG_MILLIS = 200;
-/** A pre-vote and a vote take four messages, which must fit well into one time-out. */
-const DELAYS_IN_A_TIMEOUT = 10;
 
-/** @param {number} logins counts up to start anew @returns {{data?: Stage, error?: Error & {status?: number}}} */
-const useStage = (logins) => useWork([logins], async (set, signal) => {
-  let stage;
-  while (!signal.aborted) {
-    try {
-      if (!document.hidden || !stage) set(stage = advance(stage, await ask('scene', {}, signal)));
-      await pause(POLL_MILLIS);
-    } catch (error) {
-      set(stage, /** @type {Error} */ (error));
-      await pause(RETRY_MILLIS);
-    }
-  }
-});
+/** @param {number} logins counts up to start anew */
+const useStage = (logins) => useData(
+  [logins],
+  async (set, signal, before) => set(advance(before, await ask('scene', {}, signal))),
+  { everyMillis: POLL_MILLIS },
+);
 
 /** A refusal becomes an event. @param {Stage} stage @param {string} member @param {string} action */
 function act(stage, member, action, request = {}) {
@@ -53,26 +45,14 @@ function act(stage, member, action, request = {}) {
 
 /** @param {{stage: Stage}} props */
 function SlowNetwork({ stage }) {
-  const serving = stage.scene.members.filter(({ scene }) => scene?.auth);
-  const [isWanted, setWanted] = useState(false);
-  const isSlow = serving.some(isDelayed);
-  /** @param {boolean} isOn */
-  const slowDown = (isOn) => {
-    setWanted(isOn);
-    for (const { name, scene } of serving.filter((member) => isDelayed(member) !== isOn)) {
-      act(stage, name, 'delay', { millis: isOn && scene ? Math.ceil(scene.electionTimeout / DELAYS_IN_A_TIMEOUT) : 0 });
-    }
-  };
-  // A restarted member has forgotten its faults.
-  useEffect(() => {
-    if (isWanted) slowDown(true);
-  }, [serving.map(({ pid }) => pid).join()]);
-  return html`<button aria-pressed=${isSlow} onClick=${() => slowDown(!isSlow)}>Slow the network</button>`;
+  const isSlow = stage.scene.members.some(isDelayed);
+  return html`<button aria-pressed=${isSlow} onClick=${() => act(stage, '', 'slow', { isOn: !isSlow })}>Slow the network</button>`;
 }
 
 /** @param {Props} props */
 function Controls({ stage, member }) {
-  const { name, pid, exitCode, scene } = member;
+  const { name, pid, exitCode, silent } = member;
+  const isRunning = member.scene || silent;
   const write = withFields(({ key, value }) => {
     const put = `put ${key} = ${value}`;
     note(stage, name, `is asked to ${put}`, '');
@@ -87,9 +67,9 @@ function Controls({ stage, member }) {
   return html`<div class="remote" role="group" aria-label="Controls of ${visible(name)}">
     <div class="controls">
       <strong>${visible(name)}</strong>
-      ${pid ? html`${button('Stop', 'stop', exitCode === undefined)}${button('Crash', 'crash', scene)}
+      ${pid ? html`${button('Stop', 'stop', exitCode === undefined)}${button('Crash', 'crash', isRunning)}
           ${button('Restart', 'restart', true)}
-          ${isCutOff(member) ? button('Reconnect', 'reconnect', scene) : button('Cut off', 'cut', scene)}`
+          ${isCutOff(member) ? button('Reconnect', 'reconnect', isRunning) : button('Cut off', 'cut', isRunning)}`
         : html`<small>A single member runs in the playground's own process, so it cannot be stopped here.</small>`}
     </div>
     <form class="controls" onSubmit=${write}>
@@ -175,8 +155,9 @@ function Playground() {
   const title = useRoute().screen === 'actors' ? 'Actors' : 'Raft';
   const [logins, setLogins] = useState(0);
   const [chosen, onChoose] = useState('');
-  const { data, error } = useStage(logins);
+  const { data, error, at, isLate } = useStage(logins);
   const stage = error ? undefined : data;
+  /** @type {SceneMember[]} */
   const members = data?.scene.members ?? [];
   const member = members.find(({ name }) => name === chosen) ?? members[0];
   const client = useClient(member?.name);
@@ -200,6 +181,7 @@ function Playground() {
       </header>
       ${error?.status === 401 ? html`<${Login} onDone=${() => setLogins(logins + 1)} />`
         : error && html`<p class="empty" role="alert">The playground does not answer. Is akkad local still running?</p>`}
+      ${stage && isLate && html`<${AsOf} at=${at}>Waiting for newer data.<//>`}
       ${stage && html`<${title === 'Raft' ? Raft : Actors} ...${{ stage, member, onChoose, client }} />`}
     </main>`;
 }

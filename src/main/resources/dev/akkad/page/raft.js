@@ -1,8 +1,8 @@
 /** @import { Film } from './film.js' */
 /** @import { ScreenProps } from './model.js' */
 import { html, useEffect, useMemo, useState } from './preact.js';
-import { useWork } from './api.js';
 import { ofLive } from './film.js';
+import { useWork } from './load.js';
 import { Answer } from './parts.js';
 import { Player } from './player.js';
 import { drift, go, link } from './route.js';
@@ -36,7 +36,7 @@ function Recorded({ source, file, from }) {
     if (input.size > TRACE_BYTES_MAX) throw NOT_A_TRACE;
     const text = await input.text();
     try {
-      set(ofTrace(text, source !== 'trace'));
+      set({ data: ofTrace(text, source !== 'trace') });
     } catch {
       throw NOT_A_TRACE;
     }

@@ -4,7 +4,7 @@
 /** @import { Witness } from './pair.js' */
 import { EVENT_TONES } from './actors.js';
 import { append, change, empty } from './film.js';
-import { verdictOfPair, witnessOf } from './pair.js';
+import { leaderOf, termOf, verdictOfPair, witnessOf } from './pair.js';
 import { toneOf } from './parts.js';
 
 /**
@@ -22,15 +22,21 @@ const KEPT_MILLIS = 5000;
 const EVENTS_MAX = 200;
 /** On loopback a message takes a fraction of a millisecond, which nobody could see. */
 const FLIGHT_MILLIS_MIN = 250;
+/** By exit code. A member that is still starting ends with 143 when it is stopped. @type {Record<number, string>} */
+const ENDINGS = { 0: 'has stopped', 2: 'has crashed', 137: 'was killed', 143: 'has stopped' };
 
 /** @param {SceneMember} member */
-export function roleOf({ scene, exitCode }) {
-  return scene?.role ?? (exitCode === undefined ? 'starting' : 'down');
+export function roleOf({ scene, silent, exitCode }) {
+  if (exitCode !== undefined) return 'down';
+  return scene?.role ?? (silent ? 'silent' : 'starting');
 }
 
+/** A silent member still has its faults, whereas a new process has none. @param {SceneMember} member */
+const linksOf = ({ scene, silent, last }) => (silent ? last : scene)?.links ?? [];
+
 /** @param {SceneMember} member @param {string} direction @param {string} name */
-const linkOf = ({ scene }, direction, name) =>
-  scene?.links.find((link) => link.direction === direction && link.peer === name);
+const linkOf = (member, direction, name) =>
+  linksOf(member).find((link) => link.direction === direction && link.peer === name);
 
 /** @param {SceneMember} from @param {SceneMember} to */
 const faultsOf = (from, to) => [linkOf(from, 'out', to.name), linkOf(to, 'in', from.name)];
@@ -39,10 +45,10 @@ const faultsOf = (from, to) => [linkOf(from, 'out', to.name), linkOf(to, 'in', f
 const isCut = (from, to) => faultsOf(from, to).some((link) => link?.lossPercent === 100);
 
 /** Whether its own lab drops messages. @param {SceneMember} member */
-export const isCutOff = ({ scene }) => Boolean(scene?.links.some(({ lossPercent }) => lossPercent > 0));
+export const isCutOff = (member) => linksOf(member).some(({ lossPercent }) => lossPercent > 0);
 
 /** @param {SceneMember} member */
-export const isDelayed = ({ scene }) => Boolean(scene?.links.some(({ delayMillis }) => delayMillis > 0));
+export const isDelayed = (member) => linksOf(member).some(({ delayMillis }) => delayMillis > 0);
 
 /** Whether writes can commit, and why. @param {Stage} stage @returns {[string, string, string]} tone, title, reason */
 export function verdictOf(stage) {
@@ -50,19 +56,21 @@ export function verdictOf(stage) {
   const quorum = Math.floor(members.length / 2) + 1;
   const running = members.filter(({ scene }) => scene);
   /** @param {SceneMember} one */
-  const reach = (one) => running.filter((other) => !isCut(one, other) && !isCut(other, one)).length;
-  const most = Math.max(0, ...running.map(reach));
+  const reach = (one) => running.filter((other) => !isCut(one, other) && !isCut(other, one));
+  const most = Math.max(0, ...running.map((each) => reach(each).length));
   if (stage.witness) return verdictOfPair(stage.scene, stage.witness, most === 2);
-  const leader = running.find((each) => roleOf(each) === 'leader' && reach(each) >= quorum);
+  const leader = leaderOf(running);
   const reason = `${most} of ${members.length} members are connected, and a quorum is ${quorum}.`;
-  if (leader) return ['good', `${leader.name} is the leader`, reason];
+  const led = leader ? reach(leader).filter((other) => termOf(other) <= termOf(leader)) : [];
+  if (leader && led.length >= quorum) return ['good', `${leader.name} is the leader`, reason];
   return most >= quorum ? ['warning', 'No leader yet', reason] : ['failing', 'No quorum', reason];
 }
 
 /** @param {SceneMember} member */
-function describe({ scene, exitCode }) {
+function describe({ scene, silent, exitCode }) {
   if (scene) return `is ${scene.role === 'leader' ? 'the' : 'a'} ${scene.role} in term ${scene.term}`;
-  return exitCode === undefined ? 'runs, but does not answer yet' : `exited with ${exitCode}`;
+  if (exitCode !== undefined) return ENDINGS[exitCode] ?? `has failed, with exit code ${exitCode}`;
+  return silent ? 'runs, but does not answer' : 'is starting';
 }
 
 /** What a process has not sent before. @template {{number: number}} T @param {Stage} stage @param {string} key
@@ -76,8 +84,8 @@ function unseen({ seen }, key, items) {
 /** @param {Stage} stage @param {SceneMember} member */
 function record(stage, member) {
   const { film, events } = stage;
-  const { name, pid, scene } = member;
-  change(film, name, stage.scene.at, { ...scene, role: roleOf(member) });
+  const { name, pid, scene, last } = member;
+  change(film, name, stage.scene.at, { ...last, ...scene, role: roleOf(member) });
   if (!scene) return;
   const { at, electionIn, electionTimeout, actors } = scene;
   append(film.timers, name, { at, until: at + (electionIn ?? 0), timeout: electionTimeout });

@@ -83,3 +83,10 @@ export function span(millis) {
   if (seconds < 7200) return `${Math.floor(seconds / 60)} min`;
   return seconds < 172_800 ? `${Math.floor(seconds / 3600)} h` : `${number(Math.floor(seconds / 86_400))} days`;
 }
+
+/** The whole of it: 3 h 59 min 59 s. @param {number} seconds */
+export function duration(seconds) {
+  const [days, hours, minutes] = [seconds / 86_400, (seconds / 3600) % 24, (seconds / 60) % 60].map(Math.floor);
+  const parts = [days && count(days, 'day'), hours && `${hours} h`, minutes && `${minutes} min`, seconds % 60 && `${seconds % 60} s`];
+  return parts.filter(Boolean).join(' ') || '0 s';
+}

@@ -1,18 +1,20 @@
 // One key: its value, what changed in it, and its history.
 import { html, useEffect, useMemo, useState } from './preact.js';
-import { ask, download, useAnswer, useWork } from './api.js';
+import { ask, download } from './api.js';
 import { Diff } from './diff.js';
 import { formatsOf, formatted } from './formats.js';
 import { encryptionOf, objectOf } from './kubernetes.js';
-import { Answer, Key, Segments } from './parts.js';
+import { useAnswer, useData } from './load.js';
+import { Answer, Segments } from './parts.js';
 import { link } from './route.js';
-import { clock, decode, encode, hexOf, number, size, utf8, visible } from './text.js';
+import { clock, decode, encode, hexOf, number, shown, size, utf8, visible } from './text.js';
 
 /**
  * @typedef {import('./formats.js').Content} Content
  * @typedef {{revision: number, version: number}} Change a deletion has version 0
  * @typedef {Content & Change & {created: number, lease: string, size: number, readAt: number}} Version
  * @typedef {{changes: Change[], more: boolean, compacted: number}} Changes
+ * @typedef {{value?: Version, previous?: Version, deletedAt?: number, revisions: number[]}} LastValues
  * @typedef {{at: number, revision: number}} Sample
  * @typedef {{path: string, query: Record<string, string>, samples: Sample[]}} Place
  */
@@ -24,9 +26,10 @@ const LABELS_SHOWN = 20;
  * @param {string} name
  * @param {string} rev
  * @param {AbortSignal} signal
- * @returns {Promise<{value?: Version, previous?: Version, deletedAt?: number}>}
+ * @param {LastValues} [before] its values are not loaded again
+ * @returns {Promise<LastValues>}
  */
-async function lastValues(name, rev, signal) {
+async function lastValues(name, rev, signal, before) {
   const key = encode(name);
   /** @type {Changes} */
   const { changes, compacted } = await ask('history', { key, rev }, signal);
@@ -34,13 +37,15 @@ async function lastValues(name, rev, signal) {
   const revisions = changes.flatMap(({ revision, version }, i) => {
     const at = Math.max(revision, compacted);
     return version > 0 && (i === 0 || at < changes[i - 1].revision) ? [at] : [];
-  });
-  const [value, previous] = await Promise.all(revisions.slice(0, 2).map(async (at) => {
+  }).slice(0, 2);
+  const deletedAt = changes[0]?.version === 0 ? changes[0].revision : undefined;
+  if (before && String(before.revisions) === String(revisions)) return { ...before, deletedAt };
+  const [value, previous] = await Promise.all(revisions.map(async (at) => {
     const answer = await ask('value', { key, rev: at }, signal);
     const binary = decode(answer.value);
     return { ...answer, binary, isCut: binary.length < answer.size, readAt: at };
   }));
-  return { value, previous, deletedAt: changes[0]?.version === 0 ? changes[0].revision : undefined };
+  return { value, previous, deletedAt, revisions };
 }
 
 /** @param {string} name @param {Version} value */
@@ -120,7 +125,8 @@ function Comparison({ previous, value, format }) {
 /** @param {{name: string, value: Version, previous?: Version}} props */
 function Details({ name, value, previous }) {
   const formats = useMemo(() => formatsOf(value), [value]);
-  const [format, setFormat] = useState(formats[0]);
+  const [chosen, setFormat] = useState('');
+  const format = formats.includes(chosen) ? chosen : formats[0];
   const [failure, setFailure] = useState('');
   const text = useMemo(() => formatted(value, format), [value, format]);
   /** @param {Error} error */
@@ -146,13 +152,13 @@ function Details({ name, value, previous }) {
     ${previous && html`<${Comparison} previous=${previous} value=${value} format=${format} />`}`;
 }
 
-/** @param {{name: string} & Awaited<ReturnType<typeof lastValues>>} props */
+/** @param {{name: string} & LastValues} props */
 function LastValue({ name, value, previous, deletedAt }) {
   if (!value && !deletedAt) return html`<p class="empty">There is no such key at this revision.</p>`;
   return html`${deletedAt && html`<p class="deletion failing">
       Deleted at revision ${number(deletedAt)}. ${value ? 'This was its last value.' : 'Its last value is not kept.'}
     </p>`}
-    ${value && html`<${Details} key=${value.revision} name=${name} value=${value} previous=${previous} />`}`;
+    ${value && html`<${Details} name=${name} value=${value} previous=${previous} />`}`;
 }
 
 /**
@@ -181,16 +187,17 @@ function History({ changes, more, compacted, path, query, samples, current }) {
     ${!older && compacted > 0 && html`<small>Compacted up to revision ${number(compacted)}.</small>`}`;
 }
 
-/** @param {Place & {name: string, back: string}} props */
-export function Value({ name, back, path, query, samples }) {
+/** @param {Place & {name: string, back: string, newest: number}} props */
+export function Value({ name, back, path, query, samples, newest }) {
   const rev = query.of || query.rev;
-  const last = useWork([name, rev], async (set, signal) => set(await lastValues(name, rev, signal)));
-  const history = useAnswer('history', { key: encode(name), rev: query.upTo || query.rev });
+  const last = useData([name, rev], async (set, signal, before) => set(await lastValues(name, rev, signal, before)),
+    { follows: !rev && newest });
+  const history = useAnswer('history', { key: encode(name), rev: query.upTo || query.rev }, { follows: newest });
   useEffect(() => document.getElementById('key')?.scrollIntoView({ block: 'nearest' }), [name]);
   return html`<section aria-label="Value">
     <a class="back" href=${back}>‹ Back to the list</a>
-    <h2 id="key"><${Key} bytes=${name} /></h2>
-    ${history.data?.changes.length > 0 && html`<${History} ...${history.data} path=${path} query=${query}
+    <h2 id="key" tabindex="0"><span class="key">${shown(name)}</span></h2>
+    ${!history.error && history.data?.changes.length > 0 && html`<${History} ...${history.data} path=${path} query=${query}
       samples=${samples} current=${last.data?.deletedAt ?? last.data?.value?.revision} />`}
     ${history.error && !last.error && html`<${Answer} of=${history} />`}
     <${Answer} of=${last}>${() => html`<${LastValue} name=${name} ...${last.data} />`}<//>

@@ -1,13 +1,14 @@
 // The cluster's health: a line in the header, and a card for each thing that is wrong.
 /** @import { Disconnection, Finding, Line, ScreenProps, Startup } from './model.js' */
 import { html, useRef, useState } from './preact.js';
-import { useAnswer } from './api.js';
 import { Icon } from './icons.js';
+import { useAnswer } from './load.js';
 import { pageOf } from './members.js';
-import { Key } from './parts.js';
+import { Answer, AsOf, Key } from './parts.js';
 import { count, dateTime, decode, number, size, span, visible } from './text.js';
 
 const SPACE_KINDS = ['no-space', 'near-quota'];
+const REFRESH_MILLIS = 2000;
 
 /** @param {{now: Line}} props */
 export function Status({ now: { verdict, findings } }) {
@@ -43,12 +44,15 @@ function OtherPages({ now }) {
     <dd class="links">${others.map((member) => html`<a href=${pageOf(member)}>${visible(member.name)}</a>`)}</dd>`;
 }
 
+/** The member repeats its last count for a while if counting is slow. */
 function Largest() {
-  /** @type {{data?: {folders: {name: string, bytes: number}[]}}} */
-  const { data } = useAnswer('largest', {});
-  return data && html`<dt>Largest folders</dt>
-    <dd>${data.folders.map(({ name, bytes }) =>
-      html`<p>${name ? html`<${Key} bytes=${decode(name)} />` : 'all others'} ${size(bytes)}</p>`)}</dd>`;
+  const answer = useAnswer('largest', {}, { everyMillis: REFRESH_MILLIS });
+  /** @param {{folders: {name: string, bytes: number}[], outdated?: number}} largest */
+  const view = ({ folders, outdated }) => html`${folders.map(({ name, bytes }) =>
+      html`<p>${name ? html`<${Key} bytes=${decode(name)} />` : 'all others'} ${size(bytes)}</p>`)}
+    <${AsOf} at=${outdated}>The keys have changed since.<//>`;
+  return html`<dt>Largest folders</dt>
+    <dd><${Answer} of=${answer} denied="To see them, you need to be able to read all keys.">${view}<//></dd>`;
 }
 
 /** @param {{finding: Finding, live: ScreenProps['live'], startsOpen: boolean}} props */

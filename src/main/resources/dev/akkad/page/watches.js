@@ -1,5 +1,5 @@
 import { html } from './preact.js';
-import { useAnswer } from './api.js';
+import { useAnswer } from './load.js';
 import { Answer, Key, Table, Tile } from './parts.js';
 import { count, decode, number, visible } from './text.js';
 
@@ -50,4 +50,4 @@ const view = ({ revision, sessions, watchers, slow, waiting, streams }) => html`
   </section>`;
 
 export const Watches = () =>
-  html`<${Answer} of=${useAnswer('watches', {}, REFRESH_MILLIS)} denied=${ROOT_ONLY}>${view}<//>`;
+  html`<${Answer} of=${useAnswer('watches', {}, { everyMillis: REFRESH_MILLIS })} denied=${ROOT_ONLY}>${view}<//>`;

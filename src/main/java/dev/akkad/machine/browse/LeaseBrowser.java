@@ -46,6 +46,17 @@ public final class LeaseBrowser {
         return leases.keys(id);
     }
 
+    /** Some of a lease's keys: those with {@code text} among the first {@code visitsMax}, or else any. */
+    public List<Bytes> keys(long id, Bytes text, int limit, int visitsMax) {
+        String wanted = latin1(text);
+        List<Bytes> matches = keys(id).stream()
+                .limit(visitsMax)
+                .filter(key -> latin1(key).contains(wanted))
+                .limit(limit)
+                .toList();
+        return matches.isEmpty() ? keys(id).stream().limit(limit).toList() : matches;
+    }
+
     /**
      * The lease with this id, hexadecimal or decimal, or else those with {@code text} in their hexadecimal id or a key.
      *

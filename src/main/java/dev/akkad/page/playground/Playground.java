@@ -14,10 +14,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** What the playground's requests do. Every method blocks, and throws a {@link Refusal} if it fails. Thread-safe. */
 final class Playground {
+    private static final Logger LOG = LoggerFactory.getLogger(Playground.class);
+
     /** As many as the playground's client writes. */
     private static final int KEYS_READ_MAX = 1_000;
 
@@ -26,7 +31,13 @@ final class Playground {
 
     private final List<Target> members;
     private final MemberCalls calls = new MemberCalls();
+    private final SlowNetwork slowNetwork = new SlowNetwork();
+    /** By the member's name. */
+    private final Map<String, Answer> lastAnswers = new ConcurrentHashMap<>();
+
     private final Access access = new Access(() -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+
+    private record Answer(long pid, JsonNode scene) {}
 
     Playground(List<Target> members) {
         this.members = members;
@@ -35,7 +46,15 @@ final class Playground {
     /** All members, as they are now. */
     ObjectNode scene(String token) {
         ObjectNode scene = survey(SCENE_TIMEOUT);
-        requireLogin(access.decide(token));
+        requireLogin(access.decide(token), token);
+        for (int i = 0; i < members.size(); i++) {
+            Target member = members.get(i);
+            try {
+                slowNetwork.tell(scene.path("members").path(i), millis -> link(member, "out", "delayMillis", millis));
+            } catch (Refusal refusal) {
+                LOG.debug("{} is told of the network's delay at its next answer", member.name(), refusal);
+            }
+        }
         return scene;
     }
 
@@ -52,7 +71,9 @@ final class Playground {
         ObjectNode row = object().put("name", member.name()).put("page", member.pageUrl());
         Optional<Process> process = Optional.ofNullable(member.process()).flatMap(ChildProcess::current);
         process.ifPresent(child -> row.put("pid", child.pid()));
+        long pid = row.path("pid").asLong();
         if (process.isPresent() && !process.get().isAlive()) {
+            addLastAnswer(member, row);
             return CompletableFuture.completedFuture(
                     row.put("exitCode", process.get().exitValue()));
         }
@@ -66,14 +87,32 @@ final class Playground {
             }
             if (scene instanceof ObjectNode answer) {
                 row.set("scene", answer.put("at", System.currentTimeMillis()));
+                lastAnswers.put(member.name(), new Answer(pid, answer));
+            } else {
+                row.put(
+                        "silent",
+                        addLastAnswer(member, row)
+                                .filter(last -> last.pid() == pid)
+                                .isPresent());
             }
             return row;
         });
     }
 
-    private static void requireLogin(Access.Decision decision) {
+    /** A page that is opened now has not seen what a member said before it fell silent. */
+    private Optional<Answer> addLastAnswer(Target member, ObjectNode row) {
+        Optional<Answer> last = Optional.ofNullable(lastAnswers.get(member.name()));
+        last.ifPresent(answer -> row.set("last", answer.scene()));
+        return last;
+    }
+
+    private static void requireLogin(Access.Decision decision, String token) {
         if (decision == Access.Decision.NEEDS_LOGIN) {
-            throw new Refusal(Exchange.UNAUTHORIZED, "only root may use the playground");
+            throw new Refusal(
+                    Exchange.UNAUTHORIZED,
+                    token.isEmpty()
+                            ? "only root may use the playground"
+                            : "Your login has ended: users or roles have changed, or it was unused for an hour.");
         }
     }
 
@@ -86,13 +125,17 @@ final class Playground {
             return logIn(text(request, "name"), text(request, "password"));
         }
         Access.Decision decision = access.decide(token);
-        requireLogin(decision);
+        requireLogin(decision, token);
         if (decision == Access.Decision.WATCH_ONLY) {
             throw new Refusal(Exchange.UNAVAILABLE, "the members are still starting");
         }
         return switch (action) {
             case "put" -> put(member(request), text(request, "key"), text(request, "value"), token);
             case "keys" -> keys(member(request), text(request, "prefix"), token);
+            case "slow" -> {
+                slowNetwork.turn(request.path("isOn").asBoolean());
+                yield scene(token);
+            }
             case "logout" -> {
                 access.logOut(token);
                 yield object();
@@ -114,7 +157,6 @@ final class Playground {
             }
             case "cut" -> link(member, "both", "lossPercent", 100);
             case "reconnect" -> link(member, "both", "lossPercent", 0);
-            case "delay" -> link(member, "out", "delayMillis", request.path("millis"));
             case "kill" -> calls.inject(member, "kill", Map.of("actor", text(request, "actor")));
             case "pause" ->
                 calls.inject(

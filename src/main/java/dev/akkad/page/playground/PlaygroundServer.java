@@ -17,6 +17,7 @@ import dev.akkad.page.Gate;
 import dev.akkad.page.Pages;
 import java.util.List;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -24,6 +25,7 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.slf4j.LoggerFactory;
 
 /** The playground's port. It listens on loopback, behind the same {@link Gate} as a member's console. */
 public final class PlaygroundServer {
@@ -37,6 +39,9 @@ public final class PlaygroundServer {
     private final Executor workers = new ThreadPoolExecutor(
             0, REQUESTS_MAX, 1, TimeUnit.MINUTES, new SynchronousQueue<>(), DaemonThreads.factory("akkad-playground"));
     private final Assets assets = new Assets("/playground.html", true);
+    /** Every run has other members, or at least other processes. */
+    private final String identity = UUID.randomUUID().toString();
+
     private final Gate gate;
     private final Playground playground;
 
@@ -75,7 +80,8 @@ public final class PlaygroundServer {
         }
         String token = Objects.requireNonNullElse(request.header("Authorization"), "");
         Exchange exchange =
-                new Exchange(http, Reservation.unlimited(), threads.firstLoop()::execute, () -> Credentials.NOBODY);
+                new Exchange(http, Reservation.unlimited(), threads.firstLoop()::execute, any -> Credentials.NOBODY);
+        exchange.identify(identity);
         if (request.is("GET") && path.equals(API + "scene")) {
             answer(exchange, () -> playground.scene(token));
         } else if (request.is("POST") && path.startsWith(API)) {
@@ -94,7 +100,8 @@ public final class PlaygroundServer {
                 } catch (Refusal refusal) {
                     exchange.fail(refusal.status, String.valueOf(refusal.getMessage()));
                 } catch (RuntimeException e) { // which would end the process, and the cluster with it
-                    exchange.fail(Exchange.UNAVAILABLE, e.toString());
+                    LoggerFactory.getLogger(PlaygroundServer.class).warn("a request of the playground failed", e);
+                    exchange.fail(Exchange.UNAVAILABLE, "the playground failed; its log says why");
                 }
             });
         } catch (RejectedExecutionException full) {

@@ -35,6 +35,9 @@ import java.util.stream.Stream;
  * the content security policy had to step in, or if a request left the address that was opened.
  */
 final class Browser implements AutoCloseable {
+    /** Names in this domain lead to loopback, but the browser takes them for other machines. */
+    static final String ELSEWHERE = "akkad.test";
+
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final Path SCREENSHOTS = Path.of("target/screenshots");
     private static final String TEXT = "document.body?.innerText ?? ''";
@@ -67,6 +70,7 @@ final class Browser implements AutoCloseable {
                         "--disable-gpu",
                         "--disable-dev-shm-usage",
                         "--no-proxy-server",
+                        "--host-resolver-rules=MAP *." + ELSEWHERE + " 127.0.0.1",
                         "--remote-debugging-port=0",
                         "--user-data-dir=" + profile,
                         "about:blank")
@@ -136,10 +140,41 @@ final class Browser implements AutoCloseable {
         if (viewer == Viewer.ROOT
                 && url.startsWith("http")
                 && visited.add(URI.create(url).getAuthority())) {
-            shows("Log in").evaluate("document.querySelector('[name=user]').focus()");
-            type("root").press("Tab").type("secret").press("Enter").shows("Log out");
+            logIn("root", "secret").shows("Log out");
         }
         return this;
+    }
+
+    Browser logIn(String user, String password) {
+        shows("Log in").evaluate("document.querySelector('[name=user]').focus()");
+        return type(user).press("Tab").type(password).press("Enter");
+    }
+
+    Browser acceptingAnyCertificate() {
+        call("Security.setIgnoreCertificateErrors", Map.of("ignore", true));
+        return this;
+    }
+
+    /** Marks the document for {@link #awaitReload}. */
+    Browser mark() {
+        evaluate("window.isMarked = true");
+        return this;
+    }
+
+    boolean isMarked() {
+        JsonNode answer = send("Runtime.evaluate", Map.of("expression", "window.isMarked === true"));
+        return answer.has("error") || answer.at("/result/result/value").asBoolean();
+    }
+
+    /** Waits until another document has replaced the marked one. */
+    Browser awaitReload() {
+        Eventually.holds("the page has loaded anew", () -> !isMarked());
+        return this;
+    }
+
+    Browser reload() {
+        mark().call("Page.reload", Map.of());
+        return awaitReload();
     }
 
     /** The text of each element that matches. */

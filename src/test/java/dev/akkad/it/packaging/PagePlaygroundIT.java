@@ -2,11 +2,13 @@ package dev.akkad.it.packaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.akkad.Eventually;
 import dev.akkad.Group;
 import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.it.cluster.Etcdctl;
+import dev.akkad.it.cluster.Shell;
 import dev.akkad.it.process.LocalProcess;
 import java.io.IOException;
 import java.net.Socket;
@@ -63,7 +65,7 @@ final class PagePlaygroundIT {
             choose(browser, "n1").click("Crash").shows("One copy", "claimed by n2", "n2 has won the claim");
             choose(browser, "n2").click("Write").shows("n2 acknowledged put").audit("playground-one-copy");
 
-            browser.click("Crash").shows("n2 exited with 2");
+            browser.click("Crash").shows("n2 has crashed");
             choose(browser, "n1").click("Restart").shows("Waiting", "n2 owns the claim");
             Eventually.holds("n1 serves its console", () -> isListening(URI.create(local.url("page"))));
             browser.open(local.url("page"))
@@ -76,6 +78,104 @@ final class PagePlaygroundIT {
             browser.click("Actors").shows("PairKeeper").audit("playground-pair-actors");
             browser.open(local.url("page")).shows("took over, and goes on without", "n1 rejoined the pair");
         }
+    }
+
+    @Test
+    void oneTabFollowsOneClusterAfterAnother(@TempDir Path directory) throws IOException {
+        int basePort = Ports.freePairs(3);
+        List<Boolean> arePairs = List.of(false, true, true, false);
+        try (Browser browser = new Browser()) {
+            for (int i = 0; i < arePairs.size(); i++) {
+                boolean isPair = arePairs.get(i);
+                String[] flags = (isPair ? "--lab --pair" : "--lab").split(" ", -1);
+                try (LocalProcess local = LocalProcess.start(directory.resolve("run" + i), basePort, flags)) {
+                    local.awaitReady(isPair ? 2 : 3);
+                    (i == 0 ? browser.open(local.url("playground")) : browser.awaitReload())
+                            .shows(isPair ? "either member may fail" : "3 of 3 members", "Start the client");
+
+                    assertThat(browser.texts(".member .name")).hasSize(isPair ? 2 : 3);
+                    assertThat(browser.texts(".witness .name")).hasSize(isPair ? 1 : 0);
+                    assertThat(browser.text()).doesNotContain("claimed by", "crashed", "behind", "lost");
+                    awaitReadBack(browser.click("Start the client"), 3);
+                    browser.shows(", 0 lost").mark();
+                    choose(browser, "n1").click("Crash").shows(isPair ? "claimed by n2" : "n1 has crashed");
+                }
+                browser.shows("The playground does not answer");
+            }
+        }
+    }
+
+    @Test
+    void membersAreDrawnAsTheyAreAlsoAfterAReload(@TempDir Path directory) throws IOException {
+        try (LocalProcess local = LocalProcess.start(directory, Ports.freePairs(3), "--lab");
+                Browser browser = new Browser()) {
+            local.awaitReady(3);
+            browser.open(local.url("playground")).shows("3 of 3 members");
+            // As the first in the list, it would be found before the new leader.
+            String first = new Etcdctl(local.endpoint(0))
+                    .run("endpoint", "status")
+                    .ok()
+                    .split(", ", -1)[1];
+            String all = String.join(",", local.endpoint(0), local.endpoint(1), local.endpoint(2));
+            new Etcdctl(all).run("move-leader", first).ok();
+            awaitDrawn(browser, ".status", "n1 is the leader");
+            aPausedLeaderIsNotNamedBesideANewOne(browser);
+            aSilentMemberIsNotStarting(browser);
+            aCrashedMemberKeepsItsLogAndItsDelay(browser);
+            aPausedJournalSaysSo(browser);
+        }
+    }
+
+    private static JsonNode scene(Browser browser) {
+        return browser.evaluate("fetch('api/scene').then(answer => answer.json())")
+                .path("members");
+    }
+
+    private static void act(Browser browser, String action, String request) {
+        String script = "fetch('api/%s', { method: 'POST', headers: { 'Content-Type': 'application/json' },"
+                + " body: JSON.stringify(%s) }).then(answer => answer.status)";
+        assertThat(browser.evaluate(script.formatted(action, request)).asInt()).isEqualTo(200);
+    }
+
+    private static void aPausedLeaderIsNotNamedBesideANewOne(Browser browser) {
+        String pause = "{ member: 'n1', actor: 'raft-member', millis: %d }";
+        act(browser, "pause", pause.formatted(600_000));
+        awaitLeader(browser, "n1");
+        assertThat(scene(browser).at("/0/scene/role").asText()).isEqualTo("leader");
+        act(browser, "pause", pause.formatted(1));
+    }
+
+    private static void aSilentMemberIsNotStarting(Browser browser) throws IOException {
+        long pid = scene(browser).at("/0/pid").asLong();
+        Shell.signal("STOP", pid);
+        try {
+            choose(browser.reload(), "n1").shows("n1 runs, but does not answer").audit("playground-silent");
+            assertThat(browser.texts(".remote button:disabled")).isEmpty();
+            assertThat(browser.texts(".member").get(0)).contains("silent").doesNotContain("term 0");
+        } finally {
+            Shell.signal("CONT", pid);
+        }
+        browser.shows("3 of 3 members");
+    }
+
+    private static void aCrashedMemberKeepsItsLogAndItsDelay(Browser browser) throws IOException {
+        browser.click("Slow the network").shows("n1 Lab: messages to all others arrive 100 ms late");
+        choose(browser, "n1").click("Crash").shows("n1 has crashed");
+
+        browser.reload().shows("n1 has crashed").audit("playground-crashed");
+        assertThat(browser.texts("[aria-label='Log of n1'] .committed")).isNotEmpty();
+        choose(browser, "n1").click("Restart").shows("n1 Lab: messages to all others arrive 100 ms late");
+        browser.click("Slow the network").shows("n1 Lab: messages to all others are no longer delayed");
+    }
+
+    private static void aPausedJournalSaysSo(Browser browser) throws IOException {
+        browser.click("Cut off").click("Reconnect").shows("messages to and from all others get through again");
+        browser.shows("3 of 3 members").click("Actors").shows("No actor has failed. Start the client");
+        act(browser, "pause", "{ member: 'n1', actor: 'raft-journal', millis: 600000 }");
+
+        awaitDrawn(browser, "[aria-label=RaftJournal]", "paused");
+        awaitDrawn(browser.click("Start the client"), "[aria-label=RaftJournal]", "1in mailbox");
+        browser.audit("playground-paused-journal");
     }
 
     private static boolean isListening(URI url) {
@@ -146,9 +246,9 @@ final class PagePlaygroundIT {
         String leader = awaitLeader(browser, "");
         List<String> followers =
                 Stream.of("n1", "n2", "n3").filter(name -> !name.equals(leader)).toList();
-        choose(browser, followers.get(0)).click("Crash").shows(followers.get(0) + " exited with 2");
+        choose(browser, followers.get(0)).click("Crash").shows(followers.get(0) + " has crashed");
         choose(browser, leader).click("Write").shows(leader + " acknowledged put greeting = hello at revision 2");
-        choose(browser, followers.get(1)).click("Stop").shows(followers.get(1) + " exited with 0", "No quorum");
+        choose(browser, followers.get(1)).click("Stop").shows(followers.get(1) + " has stopped", "No quorum");
         choose(browser, leader).click("Write").shows(leader + " did not acknowledge put");
         browser.audit("playground-no-quorum");
         followers.forEach(name -> choose(browser, name).click("Restart"));

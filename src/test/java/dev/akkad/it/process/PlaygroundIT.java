@@ -67,7 +67,7 @@ final class PlaygroundIT {
         try (LocalProcess local = start(3)) {
             local.awaitReady(3);
             post(local.url("lab of n1") + "/lab/crash", "{}");
-            awaitOutput(local, "member n1 exited with 2");
+            awaitOutput(local, "member n1 has crashed");
             new Etcdctl(local.endpoint(1))
                     .run("--command-timeout=30s", "put", "k", "v")
                     .ok();
