@@ -13,11 +13,12 @@ import java.security.SecureRandom;
 import java.security.Signature;
 import java.security.interfaces.EdECPrivateKey;
 import java.security.interfaces.RSAKey;
-import java.security.interfaces.RSAPrivateCrtKey;
 import java.security.spec.KeySpec;
 import java.security.spec.PKCS8EncodedKeySpec;
+import java.security.spec.RSAPrivateKeySpec;
 import java.security.spec.RSAPublicKeySpec;
 import java.security.spec.X509EncodedKeySpec;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -26,6 +27,12 @@ public final class KeyFiles {
     private static final byte[] PROBE = "whose key is it".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] RSA = Der.sequence(Der.oid("1.2.840.113549.1.1.1"), new byte[] {5, 0});
     private static final byte[] EC = Der.oid("1.2.840.10045.2.1");
+
+    // The places of a key's numbers in PKCS #1, and how many there usually are.
+    private static final int MODULUS = 1;
+    private static final int PUBLIC_EXPONENT = 2;
+    private static final int PRIVATE_EXPONENT = 3;
+    private static final int RSA_FIELDS = 9;
 
     private KeyFiles() {}
 
@@ -51,25 +58,49 @@ public final class KeyFiles {
     /** @param algorithm the JDK's name for it */
     public static PrivateKey privateKey(byte[] file, String algorithm) throws GeneralSecurityException {
         Pem.Block block = block(file, "PRIVATE KEY").orElseThrow(() -> new KeyException("holds no private key in PEM"));
-        if (block.encrypted()) {
-            throw new KeyException("needs a password");
-        }
         try {
-            return KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(pkcs8(block)));
+            return KeyFactory.getInstance(algorithm).generatePrivate(privatePart(pkcs8(block)));
         } catch (GeneralSecurityException | RuntimeException e) {
-            throw new KeyException("holds no " + algorithm + " key", e);
+            throw new KeyException(block.encrypted() ? "needs a password" : "holds no " + algorithm + " key", e);
         }
     }
 
-    /** PKCS #8 is the PKCS #1 or SEC 1 key wrapped with its algorithm identifier. */
+    /**
+     * PKCS #8 is the PKCS #1 or SEC 1 key wrapped with its algorithm identifier. As in Go, the label does not tell them
+     * apart, because many tools write the wrong one. Their second field does.
+     */
     private static byte[] pkcs8(Pem.Block block) {
-        if (block.label().equals("PRIVATE KEY")) {
-            return block.content();
-        }
-        byte[] algorithm = Der.find(block.content(), Der.FIELD)
-                .map(curve -> Der.sequence(EC, Der.content(curve)))
-                .orElse(RSA);
-        return Der.sequence(Der.integer(BigInteger.ZERO), algorithm, Der.octets(block.content()));
+        byte[] key = block.content();
+        return switch (Der.inside(key).get(1)[0]) {
+            case Der.INTEGER -> wrapped(RSA, key);
+            case Der.OCTET_STRING ->
+                wrapped(Der.sequence(EC, Der.content(Der.find(key, Der.FIELD).orElseThrow())), key);
+            default -> key;
+        };
+    }
+
+    private static byte[] wrapped(byte[] algorithm, byte[] key) {
+        return Der.sequence(Der.integer(BigInteger.ZERO), algorithm, Der.octets(key));
+    }
+
+    /** The JDK parses no RSA key with more than two primes, or without CRT values, but it signs without either. */
+    private static KeySpec privatePart(byte[] pkcs8) {
+        List<byte[]> rsa = rsaFields(pkcs8);
+        return rsa.isEmpty() || rsa.size() == RSA_FIELDS
+                ? new PKCS8EncodedKeySpec(pkcs8)
+                : new RSAPrivateKeySpec(number(rsa.get(MODULUS)), number(rsa.get(PRIVATE_EXPONENT)));
+    }
+
+    /** Those of PKCS #1; empty for a key of another algorithm. */
+    private static List<byte[]> rsaFields(byte[] pkcs8) {
+        List<byte[]> parts = Der.inside(pkcs8);
+        boolean isRsa =
+                Arrays.equals(Der.inside(parts.get(1)).get(0), Der.inside(RSA).get(0));
+        return isRsa ? Der.inside(Der.content(parts.get(2))) : List.of();
+    }
+
+    private static BigInteger number(byte[] integer) {
+        return new BigInteger(1, Der.content(integer));
     }
 
     /** The public key from a file that holds a public key, a certificate, or a private key. */
@@ -94,8 +125,9 @@ public final class KeyFiles {
     }
 
     private static KeySpec publicPart(PrivateKey key, byte[] pkcs8) throws GeneralSecurityException {
-        if (key instanceof RSAPrivateCrtKey rsa) {
-            return new RSAPublicKeySpec(rsa.getModulus(), rsa.getPublicExponent());
+        if (key instanceof RSAKey rsa) {
+            List<byte[]> fields = Der.inside(Der.content(Der.inside(pkcs8).get(2)));
+            return new RSAPublicKeySpec(rsa.getModulus(), number(fields.get(PUBLIC_EXPONENT)));
         }
         if (key instanceof EdECPrivateKey edwards) {
             // The JDK derives a public key only when it generates a pair, so feed it the private key as randomness.

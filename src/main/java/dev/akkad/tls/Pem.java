@@ -60,7 +60,7 @@ final class Pem {
             } else if (line.contains(":")) {
                 isEncrypted |= line.contains("ENCRYPTED");
             } else {
-                body.append(line);
+                body.append(line.replace(" ", "").replace("\t", ""));
             }
         }
         return blocks;
