@@ -16,12 +16,14 @@ import java.util.Collections;
 import java.util.Date;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x500.X500NameBuilder;
 import org.bouncycastle.asn1.x500.style.BCStyle;
 import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
 import org.bouncycastle.asn1.x509.BasicConstraints;
+import org.bouncycastle.asn1.x509.CRLNumber;
 import org.bouncycastle.asn1.x509.CRLReason;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
@@ -146,12 +148,26 @@ public record Authority(KeyedCertificate own) {
         return span.minus(Collections.min(List.of(BACKDATING, span.dividedBy(BACKDATED_SHARE + 1))));
     }
 
-    /** In PEM. @param revoked when each serial number was revoked */
-    public String revocationList(Map<BigInteger, Instant> revoked) throws IOException {
-        X509v2CRLBuilder list = new X509v2CRLBuilder(own.certificate().getSubject(), Date.from(Instant.now()))
-                .setNextUpdate(own.certificate().getNotAfter());
+    /**
+     * In DER, the only form that etcd reads, and with the extensions that RFC 5280 requires. Its time is its number.
+     *
+     * @param revoked when each serial number was revoked
+     */
+    public byte[] revocationList(Map<BigInteger, Instant> revoked) throws IOException {
+        Instant now = Instant.now();
+        SubjectKeyIdentifier identifier = Objects.requireNonNullElseGet(
+                SubjectKeyIdentifier.fromExtensions(own.certificate().getExtensions()),
+                () -> new BcX509ExtensionUtils()
+                        .createSubjectKeyIdentifier(own.certificate().getSubjectPublicKeyInfo()));
+        X509v2CRLBuilder list = new X509v2CRLBuilder(own.certificate().getSubject(), Date.from(now))
+                .setNextUpdate(own.certificate().getNotAfter())
+                .addExtension(
+                        Extension.authorityKeyIdentifier,
+                        false,
+                        new AuthorityKeyIdentifier(identifier.getKeyIdentifier()))
+                .addExtension(Extension.cRLNumber, false, new CRLNumber(BigInteger.valueOf(now.toEpochMilli())));
         revoked.forEach((serial, at) -> list.addCRLEntry(serial, Date.from(at), CRLReason.unspecified));
-        return KeyedCertificate.pem("X509 CRL", list.build(signer(own.key())).getEncoded());
+        return list.build(signer(own.key())).getEncoded();
     }
 
     public boolean hasSigned(X509CertificateHolder certificate) {

@@ -53,7 +53,7 @@ public record KeyedCertificate(X509CertificateHolder certificate, PrivateKey key
         return pem("CERTIFICATE", certificate.getEncoded());
     }
 
-    static String pem(String label, byte[] content) throws IOException {
+    private static String pem(String label, byte[] content) throws IOException {
         StringWriter text = new StringWriter();
         try (PemWriter out = new PemWriter(text)) {
             out.writeObject(new PemObject(label, content));

@@ -291,12 +291,12 @@ final class Certificates {
     }
 
     /** Saves the ledger, and returns the members' list. That of {@code folder} is taken if it is current. */
-    String save(String folder) throws IOException {
+    byte[] save(String folder) throws IOException {
         ledger.save(draft);
         String list = folder + Folders.REVOCATIONS;
-        Set<BigInteger> listed = revokedIn(draft, list);
-        return draft.exists(list) && listed.equals(ledger.revoked().keySet())
-                ? draft.text(list)
+        byte[] present = draft.read(list);
+        return present != null && revokedIn(draft, list).equals(ledger.revoked().keySet())
+                ? present
                 : authorities.signerOf(Credential.CLIENT).revocationList(ledger.revoked());
     }
 }

@@ -84,7 +84,7 @@ final class Folders {
     }
 
     /** @param revocations the members' list */
-    void updateAll(Layout before, Layout layout, String revocations) throws IOException {
+    void updateAll(Layout before, Layout layout, byte[] revocations) throws IOException {
         if (WitnessPlan.isNamedIn(settings.read())) {
             checkWitness(layout);
         }

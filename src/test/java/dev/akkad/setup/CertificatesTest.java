@@ -13,8 +13,18 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.Date;
 import java.util.List;
 import java.util.Map;
+import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
+import org.bouncycastle.asn1.x509.CRLNumber;
+import org.bouncycastle.asn1.x509.CRLReason;
+import org.bouncycastle.asn1.x509.CertificateList;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.cert.X509CRLHolder;
+import org.bouncycastle.cert.X509v2CRLBuilder;
+import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,14 +80,16 @@ final class CertificatesTest {
         prod.run("renew");
         BigInteger second = prod.serial(APP);
         BigInteger overwritten = BigInteger.TWO.pow(120);
-        prod.append("n2/own.pem", authority().revocationList(Map.of(first, Instant.now(), overwritten, Instant.now())));
-        prod.append("n2/akkad.yml", "client-crl-file: own.pem");
+        Files.write(
+                prod.path("n2/own.crl"),
+                authority().revocationList(Map.of(first, Instant.now(), overwritten, Instant.now())));
+        prod.append("n2/akkad.yml", "client-crl-file: own.crl");
 
         prod.run("renew");
 
         assertThat(prod.serial(APP)).isEqualTo(second);
         assertThat(prod.revokedAt("n1")).containsExactlyInAnyOrder(first, second, overwritten);
-        assertThat(prod.get("n2/akkad.yml", "client-crl-file")).isEqualTo("own.pem");
+        assertThat(prod.get("n2/akkad.yml", "client-crl-file")).isEqualTo("own.crl");
     }
 
     @Test
@@ -191,5 +203,45 @@ final class CertificatesTest {
                         .keyPem())
                 .isEqualTo(Files.readString(prod.path("clients/app/key.pem")));
         assertThat(prod.run("revoke clients/app")).contains("overwritten the earlier serial", "restart is due");
+    }
+
+    /** See RFC 5280, 5.2.1 and 5.2.3. Go reads a list only in DER. */
+    @Test
+    void theListIsInDerWithARisingNumberAndItsAuthoritysKeyId() throws Exception {
+        X509CRLHolder first = listOf("n1");
+        prod.run("revoke " + prod.path("admin") + "/");
+        X509CRLHolder second = listOf("n1");
+
+        assertThat(numberOf(second)).isGreaterThan(numberOf(first));
+        assertThat(AuthorityKeyIdentifier.fromExtensions(second.getExtensions()))
+                .isEqualTo(AuthorityKeyIdentifier.fromExtensions(
+                        prod.certificate(APP).getExtensions()));
+    }
+
+    private X509CRLHolder listOf(String member) throws IOException {
+        return new X509CRLHolder(
+                CertificateList.getInstance(Files.readAllBytes(prod.path(member + "/" + Folders.REVOCATIONS))));
+    }
+
+    private static BigInteger numberOf(X509CRLHolder list) {
+        return CRLNumber.getInstance(list.getExtension(Extension.cRLNumber).getParsedValue())
+                .getCRLNumber();
+    }
+
+    /** Release 0.3.0 wrote such lists. */
+    @Test
+    void aListInPemWithoutExtensionsIsRead() throws Exception {
+        BigInteger lost = prod.serial(APP);
+        KeyedCertificate issuer = authority().own();
+        X509CRLHolder list = new X509v2CRLBuilder(issuer.certificate().getSubject(), Date.from(Instant.now()))
+                .addCRLEntry(lost, Date.from(Instant.now()), CRLReason.unspecified)
+                .build(new JcaContentSignerBuilder("SHA256withECDSA").build(issuer.key()));
+        try (JcaPEMWriter out = new JcaPEMWriter(Files.newBufferedWriter(prod.path("n1/" + Folders.REVOCATIONS)))) {
+            out.writeObject(list);
+        }
+
+        prod.run("renew");
+
+        assertThat(prod.revokedAt("n2")).containsExactly(lost);
     }
 }
