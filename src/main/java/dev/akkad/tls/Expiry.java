@@ -1,15 +1,18 @@
 package dev.akkad.tls;
 
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.security.auth.x500.X500Principal;
 import org.jspecify.annotations.Nullable;
 
@@ -28,9 +31,11 @@ record Expiry(Path file, Validity validity, boolean mayBeRetired) {
     static List<Expiry> of(
             Path file, List<X509Certificate> chain, @Nullable Path bundle, List<X509Certificate> authorities) {
         List<Expiry> all = new ArrayList<>();
-        chain.forEach(certificate -> all.add(new Expiry(file, Validity.of(certificate), false)));
+        List<X509Certificate> needed = needed(chain, authorities);
+        needed.forEach(certificate -> all.add(new Expiry(file, Validity.of(certificate), false)));
+        newestOfEachSubject(chain).forEach(certificate -> all.add(new Expiry(file, Validity.of(certificate), true)));
         if (bundle != null) {
-            X500Principal issuer = chain.get(chain.size() - 1).getIssuerX500Principal();
+            X500Principal issuer = needed.get(needed.size() - 1).getIssuerX500Principal();
             authorities.stream()
                     .max(Comparator.comparing((X509Certificate each) ->
                                     each.getSubjectX500Principal().equals(issuer))
@@ -38,13 +43,44 @@ record Expiry(Path file, Validity validity, boolean mayBeRetired) {
                     .ifPresent(authority -> all.add(new Expiry(bundle, Validity.of(authority), false)));
         }
         if (bundle != null && authorities.size() <= OWN_AUTHORITIES_MAX) {
-            authorities.stream()
-                    .collect(Collectors.toMap(
-                            X509Certificate::getSubjectX500Principal, each -> each, BinaryOperator.maxBy(BY_END)))
-                    .values()
+            newestOfEachSubject(authorities)
                     .forEach(authority -> all.add(new Expiry(bundle, Validity.of(authority), true)));
         }
         return all;
+    }
+
+    /** The leaf and its newest issuers, up to one that the bundle has too. The chain's other certificates are spare. */
+    private static List<X509Certificate> needed(List<X509Certificate> chain, List<X509Certificate> authorities) {
+        List<X509Certificate> needed = new ArrayList<>();
+        Optional<X509Certificate> next = Optional.of(chain.get(0));
+        while (next.isPresent()) {
+            X509Certificate last = next.get();
+            needed.add(last);
+            next = Stream.concat(authorities.stream(), chain.stream())
+                    .filter(issuer -> hasSigned(issuer, last))
+                    .max(BY_END)
+                    .filter(issuer -> !authorities.contains(issuer) && !needed.contains(issuer));
+        }
+        return needed;
+    }
+
+    private static boolean hasSigned(X509Certificate issuer, X509Certificate certificate) {
+        if (!issuer.getSubjectX500Principal().equals(certificate.getIssuerX500Principal())) {
+            return false;
+        }
+        try {
+            certificate.verify(issuer.getPublicKey());
+            return true;
+        } catch (GeneralSecurityException e) {
+            return false;
+        }
+    }
+
+    private static Collection<X509Certificate> newestOfEachSubject(List<X509Certificate> certificates) {
+        return certificates.stream()
+                .collect(Collectors.toMap(
+                        X509Certificate::getSubjectX500Principal, each -> each, BinaryOperator.maxBy(BY_END)))
+                .values();
     }
 
     /** Of those that are due, the first to expire; if none is, the first to be due. */

@@ -69,4 +69,32 @@ final class ExpiryTest {
                 .as("clients may still need it")
                 .isEqualTo(day(365));
     }
+
+    /** The member's file holds its certificate, and then these. */
+    private TlsContext openWith(Pki.Pair member, Path bundle, String... others) throws Exception {
+        Path file = directory.resolve("chain.pem");
+        Files.writeString(file, Files.readString(member.certificate()) + String.join("", others));
+        return open(new TlsFiles(file, member.key(), null, null, bundle, null));
+    }
+
+    @Test
+    void anExpiredIntermediateCountsOnlyIfTheChainNeedsIt() throws Exception {
+        Pki issuer = new Pki(directory, "issuer");
+        Pki.Pair member = issuer.issue("member");
+        Path bundle = new Pki(directory, "root").certificate();
+        String renewed = Files.readString(issuer.certificate());
+        String expired = Pki.openssl(
+                "x509", "-in=" + issuer.certificate(), "-signkey=" + directory.resolve("issuer.key"), "-days=0");
+        String stranger = Files.readString(validFor2020().certificate());
+        Path namesake = new Pki(Files.createDirectory(directory.resolve("other")), "issuer").certificate();
+        Instant now = Instant.now().plusSeconds(60);
+
+        openWith(member, bundle, expired, renewed, stranger).checkExpiry(now);
+        openWith(member, issuer.certificate(), expired).checkExpiry(now);
+        assertThat(log.all()).isEmpty();
+
+        openWith(member, bundle, expired).checkExpiry(now);
+        openWith(member, namesake, expired, Files.readString(namesake)).checkExpiry(now);
+        assertThat(log.all()).hasSize(2).allMatch(line -> line.contains("new connections fail"));
+    }
 }
