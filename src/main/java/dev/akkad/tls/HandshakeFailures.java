@@ -1,10 +1,13 @@
 package dev.akkad.tls;
 
+import java.io.IOException;
+import java.nio.channels.ClosedChannelException;
 import java.security.cert.CertificateException;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import javax.net.ssl.SSLException;
 
 /** The reason of a failed handshake, in Go's words where it has some: people search logs for them. */
 public final class HandshakeFailures {
@@ -37,6 +40,12 @@ public final class HandshakeFailures {
 
     private HandshakeFailures() {}
 
+    /** Whether the connection ended without a verdict. Netty wraps a failed write in a plain {@link SSLException}. */
+    public static boolean isAborted(Throwable failure) {
+        Throwable cause = failure.getClass() == SSLException.class ? failure.getCause() : failure;
+        return cause instanceof IOException && !(cause instanceof SSLException);
+    }
+
     /**
      * The message of the root cause, which names what was wrong with a certificate; the outer ones do not. Truncated,
      * because input that is not TLS is quoted there in full.
@@ -45,6 +54,9 @@ public final class HandshakeFailures {
         Throwable root = failure;
         while (root.getCause() != null && root.getCause() != root) {
             root = root.getCause();
+        }
+        if (root instanceof ClosedChannelException) {
+            return "EOF";
         }
         String text = root.getMessage() == null ? root.toString() : inGoWords(root, root.getMessage());
         return text.length() > TEXT_MAX ? text.substring(0, TEXT_MAX) + "…" : text;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.Group;
+import dev.akkad.LoggedLines;
 import dev.akkad.Pki;
 import dev.akkad.Slow;
 import dev.akkad.api.call.ApiSettings;
@@ -15,18 +16,22 @@ import dev.akkad.tls.TlsContext;
 import dev.akkad.tls.TlsException;
 import dev.akkad.tls.TlsFiles;
 import dev.akkad.tls.TlsSettings;
+import io.netty.handler.ssl.ApplicationProtocolNegotiationHandler;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -41,6 +46,9 @@ final class ConnectionLimiterTest {
 
     private static final ConnectionLimiter.Limits PATIENT = new ConnectionLimiter.Limits(600_000, 0, 20, 30, 0);
     private static final String REQUEST = "GET /version HTTP/1.1\r\nHost: a\r\n\r\n";
+
+    @RegisterExtension
+    final LoggedLines nettysLog = new LoggedLines(ApplicationProtocolNegotiationHandler.class);
 
     @TempDir
     private Path directory;
@@ -202,5 +210,22 @@ final class ConnectionLimiterTest {
 
         first.setSoTimeout(1);
         assertThatThrownBy(first.getInputStream()::read).isInstanceOf(SocketTimeoutException.class);
+    }
+
+    @Test
+    void anAbortedHandshakeIsNoWarning() throws IOException, TlsException {
+        listen(PATIENT, tls());
+        SSLEngine client = tls().clientEngine("127.0.0.1", port);
+        ByteBuffer hello = ByteBuffer.allocate(client.getSession().getPacketBufferSize());
+        client.wrap(ByteBuffer.allocate(0), hello);
+        Socket socket = connect("");
+        socket.getOutputStream().write(hello.array(), 0, hello.position());
+        assertThat(socket.getInputStream().read()).as("the server's hello").isEqualTo(0x16);
+
+        socket.shutdownOutput();
+        rest(socket);
+        rest(connect(REQUEST)); // The one event loop has then finished with the first connection.
+
+        assertThat(nettysLog.all()).isEmpty();
     }
 }

@@ -102,7 +102,13 @@ final class Negotiation {
             }
         }
 
-        /** {@link ListenTls} logs a failed handshake. Netty would log it again, and remove this handler. */
+        /** {@link ListenTls} logs a failed handshake. Netty would log it again, and an aborted one too. */
+        @Override
+        protected void handshakeFailure(ChannelHandlerContext context, Throwable cause) {
+            var unused = context.close();
+        }
+
+        /** Netty would log it, and remove this handler. */
         @Override
         public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
             Connections.fail(context, cause);

@@ -2,10 +2,8 @@ package dev.akkad.api.port;
 
 import dev.akkad.base.LogThrottle;
 import dev.akkad.tls.HandshakeFailures;
-import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,7 +17,7 @@ final class RejectionLog {
 
     /** @param remote the client's {@code host:port} */
     void onFailure(String remote, Throwable failure) {
-        if (failure instanceof IOException && !(failure instanceof SSLException)) {
+        if (HandshakeFailures.isAborted(failure)) {
             LOG.debug("connection from {} closed during the handshake", remote);
         } else if (lines.admits(TimeUnit.NANOSECONDS.toMillis(System.nanoTime()))) {
             LOG.atWarn()
