@@ -28,10 +28,8 @@ import org.jspecify.annotations.Nullable;
 
 /** One event loop's share of the client port: its connections, and the {@link Loop} of their calls. */
 final class LoopShare {
-    private static final int LINE_BYTES_MAX = 4096;
-
-    /** Tokens and metadata are the only long headers. */
-    private static final int HEADER_BYTES_MAX = 256 << 10;
+    /** Of a request line, and of all headers. Tokens and metadata are the only long ones. */
+    private static final int HEAD_BYTES_MAX = 256 << 10;
 
     /** Enough for one message of the default limit in flight per stream, and a few streams of them per connection. */
     private static final int STREAM_WINDOW_BYTES = 1 << 20;
@@ -63,8 +61,8 @@ final class LoopShare {
         this.thread = thread;
         this.loop = loop;
         this.limits = new HttpLimits(
-                LINE_BYTES_MAX,
-                HEADER_BYTES_MAX,
+                HEAD_BYTES_MAX,
+                HEAD_BYTES_MAX,
                 Math.min(given.concurrentStreamsMax(), Integer.MAX_VALUE),
                 STREAM_WINDOW_BYTES,
                 CONNECTION_WINDOW_BYTES,

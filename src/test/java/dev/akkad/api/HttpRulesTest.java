@@ -98,6 +98,9 @@ final class HttpRulesTest {
         assertThat(isServed(CHUNKED + "\r\n\r\ne" + body)).isTrue();
         assertThat(isServed(CHUNKED + "\r\n\r\n10000000e" + body)).isFalse();
         assertThat(isServed(CHUNKED + ", identity\r\n\r\ne" + body)).isFalse();
+        assertThat(isServed(CHUNKED.replace("chunked", "gzip, chunked") + "\r\n\r\ne" + body))
+                .isFalse();
+        assertThat(isServed(CHUNKED + "\r\nHost: other\r\n\r\ne" + body)).isFalse();
         assertThat(isServed(CHUNKED + "\r\n\r\ne;a=\"b" + body)).isFalse();
         assertThat(isServed(CHUNKED + "\r\n\r\ne" + body.replace("\r", ""))).isFalse();
     }
@@ -118,9 +121,22 @@ final class HttpRulesTest {
     @Test
     void aRequestThatCannotBeReadGetsItsStatusAndEndsTheConnection() throws IOException {
         assertThat(untilClosed(send("nonsense\r\n\r\n"))).contains(" 400 ");
-        assertThat(untilClosed(send("GET /" + "a".repeat(5000) + " HTTP/1.1\r\n\r\n")))
-                .contains(" 414 ");
+        assertThat(untilClosed(send("GET /" + "a".repeat((256 << 10) - 3)))).contains(" 414 ");
         assertThat(untilClosed(send("GET /version HTTP/3.0\r\n\r\n"))).contains(" 501 ");
+    }
+
+    /** Netty's decoder keeps a buffer as long as the longest line, which an idle connection does not count. */
+    @Test
+    void aLongHeadIsServedAndItsConnectionNotKept() {
+        for (String after : List.of("/version", "Host: a")) {
+            try (RawHttp client = new RawHttp(fixture.number())) {
+                RawHttp.Head head = client.send(VERSION.replace(after, after + "?" + "a".repeat(100_000)))
+                        .head();
+
+                assertThat(head.status()).isEqualTo(200);
+                assertThat(head.headers()).containsEntry("connection", "close");
+            }
+        }
     }
 
     @Test

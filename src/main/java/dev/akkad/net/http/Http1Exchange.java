@@ -36,6 +36,9 @@ import org.jspecify.annotations.Nullable;
 public final class Http1Exchange extends HttpExchange {
     private static final String LINE_END = "\r\n";
 
+    /** Netty's decoder keeps a buffer as long as the longest line, and an idle connection counts only a short one. */
+    private static final int KEPT_HEAD_BYTES_MAX = 16 << 10;
+
     private final Http1Connection connection;
     private final HttpRequest request;
     private boolean keepsAlive;
@@ -53,7 +56,7 @@ public final class Http1Exchange extends HttpExchange {
         super(new RequestHead(request.method().name(), request.uri(), request.headers(), channel));
         this.connection = connection;
         this.request = request;
-        this.keepsAlive = HttpUtil.isKeepAlive(request);
+        this.keepsAlive = HttpUtil.isKeepAlive(request) && head().length() <= KEPT_HEAD_BYTES_MAX;
     }
 
     void continueIfExpected() {

@@ -5,16 +5,27 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.DecoderResult;
+import io.netty.handler.codec.TooLongFrameException;
+import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpDecoderConfig;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaderValues;
+import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMessage;
+import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpRequestDecoder;
+import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.util.ByteProcessor;
+import io.netty.util.ReferenceCountUtil;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Netty's decoder of HTTP/1 requests, as lenient as Go's server: it accepts lines that end with a bare line feed, as in
- * {@code printf 'GET /health HTTP/1.0\n\n' | nc}, but no control character before a request.
+ * {@code printf 'GET /health HTTP/1.0\n\n' | nc}. It refuses what a proxy could read as another request, such as a
+ * control character before it, or a second host.
  *
  * <p>While it is paused, the input waits undecoded and the socket is not read. So a client that pipelines requests
  * makes the member hold one read of them.
@@ -25,6 +36,12 @@ public final class RequestDecoder extends HttpRequestDecoder {
     /** Some clients send an empty line after a body. More than this begins a head, so that its time-out applies. */
     private static final int STRAY_BYTES_MAX = 4;
 
+    /** A chunk's size with its extensions, or all trailers. No budget counts them, and Go accepts half as much. */
+    private static final int FRAMING_BYTES_MAX = 8 << 10;
+
+    private static final Pattern LATER_VERSION = Pattern.compile("HTTP/1\\.[2-9]");
+    private static final Pattern ABSOLUTE_TARGET = Pattern.compile("[^/?:]++://(?:[^/?@]*+@)?+([^/?]++)");
+
     private enum Position {
         BETWEEN_REQUESTS,
         IN_HEAD,
@@ -34,6 +51,7 @@ public final class RequestDecoder extends HttpRequestDecoder {
     private final HeadObserver observer;
     private Position position = Position.BETWEEN_REQUESTS;
     private long strayBytes;
+    private long framingBytes;
     private boolean isPaused;
     private boolean hasWaitingInput;
 
@@ -41,6 +59,7 @@ public final class RequestDecoder extends HttpRequestDecoder {
         super(new HttpDecoderConfig()
                 .setMaxInitialLineLength(limits.lineBytes())
                 .setMaxHeaderSize(limits.headerBytes())
+                .setAllowDuplicateContentLengths(true)
                 .setStrictLineParsing(false));
         this.observer = observer;
     }
@@ -62,12 +81,56 @@ public final class RequestDecoder extends HttpRequestDecoder {
         }
         if (first >= 0 && isControlOrSpace(in.getUnsignedByte(first))) {
             refuse(in, out);
+        } else if (position == Position.IN_BODY) {
+            decodeBody(context, in, out);
         } else {
             super.decode(context, in, out);
         }
         out.forEach(this::follow);
         if (out.isEmpty() && (position == Position.IN_HEAD || strayBytes > STRAY_BYTES_MAX)) {
             observer.onHeadIncomplete();
+        }
+    }
+
+    /** Netty would let the lines within a body be as long as those of a head. */
+    private void decodeBody(ChannelHandlerContext context, ByteBuf in, List<Object> out) throws Exception {
+        int before = in.readableBytes();
+        super.decode(context, in, out);
+        int taken = before - in.readableBytes();
+        int content = out.isEmpty() ? 0 : ((HttpContent) out.get(0)).content().readableBytes();
+        framingBytes += taken - content;
+        if (framingBytes + (taken == 0 ? before : 0) > FRAMING_BYTES_MAX) {
+            in.skipBytes(in.readableBytes());
+            out.forEach(ReferenceCountUtil::release);
+            out.clear();
+            throw new TooLongFrameException("a chunk's line or the trailers are too long");
+        }
+        if (!out.isEmpty()) {
+            framingBytes = 0;
+        }
+    }
+
+    /** A later minor version counts as the latest that the server knows (RFC 9110, 2.5). */
+    @Override
+    protected HttpMessage createMessage(String[] line) throws Exception {
+        boolean isLater = !line[2].equals(HttpVersion.HTTP_1_1.text())
+                && LATER_VERSION.matcher(line[2]).matches();
+        return super.createMessage(isLater ? new String[] {line[0], line[1], HttpVersion.HTTP_1_1.text()} : line);
+    }
+
+    /** The host in a proxy's form of the target takes the place of the header (RFC 9112, 3.2.2). */
+    private static void settle(HttpRequest request) {
+        HttpHeaders headers = request.headers();
+        List<String> encodings = headers.getAll(HttpHeaderNames.TRANSFER_ENCODING);
+        boolean isKnown = encodings.isEmpty()
+                || encodings.size() == 1 && HttpHeaderValues.CHUNKED.contentEqualsIgnoreCase(encodings.get(0));
+        if (!isKnown || headers.getAll(HttpHeaderNames.HOST).size() > 1) {
+            request.setDecoderResult(DecoderResult.failure(new IllegalArgumentException("an ambiguous request")));
+        } else if (!request.uri().startsWith("/")) {
+            Matcher absolute = ABSOLUTE_TARGET.matcher(request.uri());
+            if (absolute.lookingAt()) {
+                headers.set(HttpHeaderNames.HOST, absolute.group(1));
+            }
         }
     }
 
@@ -84,7 +147,10 @@ public final class RequestDecoder extends HttpRequestDecoder {
     }
 
     private void follow(Object decoded) {
-        if (decoded instanceof HttpMessage) {
+        if (decoded instanceof HttpRequest request) {
+            if (request.decoderResult().isSuccess()) {
+                settle(request);
+            }
             position = Position.IN_BODY;
             observer.onHead();
         }

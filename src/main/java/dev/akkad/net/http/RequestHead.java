@@ -26,6 +26,8 @@ public record RequestHead(String method, String target, HttpHeaders headers, Cha
     private static final Pattern LITERAL_HOST =
             Pattern.compile("(?i)localhost|\\d{1,3}(\\.\\d{1,3}){3}|\\[[0-9a-f:.]+]");
     private static final Pattern AUTHORITY = Pattern.compile("(\\[[^]]*]|[^:\\[\\]]*)(:\\d*)?");
+    private static final Pattern NEEDLESS_ESCAPE = Pattern.compile("(?i)%(3\\d|[46][1-9a-f]|[57][0-9a])");
+    private static final Pattern SEPARATOR = Pattern.compile("[&;]");
     private static final String BEFORE_HOST = "://";
 
     public static RequestHead of(Http2Headers sent, Channel channel) {
@@ -47,10 +49,13 @@ public record RequestHead(String method, String target, HttpHeaders headers, Cha
         return method.equals(wantedMethod);
     }
 
-    /** With its escapes. A proxy's client sends the scheme and the host too, which are left out. */
+    /**
+     * With its escapes, except those of letters and digits. A proxy's client sends the scheme and the host too, which
+     * are left out.
+     */
     public String path() {
         int query = target.indexOf('?');
-        String path = query < 0 ? target : target.substring(0, query);
+        String path = plain(query < 0 ? target : target.substring(0, query));
         int scheme = path.startsWith("/") ? -1 : path.indexOf(BEFORE_HOST);
         if (scheme < 0) {
             return path;
@@ -59,19 +64,28 @@ public record RequestHead(String method, String target, HttpHeaders headers, Cha
         return slash < 0 ? "/" : path.substring(slash);
     }
 
+    private static String plain(String text) {
+        return text.indexOf('%') < 0
+                ? text
+                : NEEDLESS_ESCAPE
+                        .matcher(text)
+                        .replaceAll(escape -> QueryStringDecoder.decodeComponent(escape.group()));
+    }
+
     /** With its question mark, or empty. */
     public String query() {
         int query = target.indexOf('?');
         return query < 0 ? "" : target.substring(query);
     }
 
-    /** @throws IllegalArgumentException if the query has a malformed escape */
+    /** @throws IllegalArgumentException if one of these values has a malformed escape */
     public List<String> parameters(String name) {
-        return new QueryStringDecoder(target)
-                .parameters().entrySet().stream()
-                        .filter(parameter -> parameter.getKey().equalsIgnoreCase(name))
-                        .flatMap(parameter -> parameter.getValue().stream())
-                        .toList();
+        return SEPARATOR
+                .splitAsStream(query().replaceFirst("\\?", ""))
+                .filter(pair -> plain(pair.split("=", 2)[0]).equalsIgnoreCase(name))
+                .flatMap(pair -> new QueryStringDecoder(pair, false).parameters().values().stream())
+                .flatMap(List::stream)
+                .toList();
     }
 
     /** The first of the {@link #parameters}. */

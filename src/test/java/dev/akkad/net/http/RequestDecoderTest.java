@@ -2,11 +2,16 @@ package dev.akkad.net.http;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.codec.TooLongFrameException;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class RequestDecoderTest {
     private boolean isHeadIncomplete;
@@ -45,5 +50,18 @@ final class RequestDecoderTest {
         }
 
         assertThat(isHeadIncomplete).isTrue();
+    }
+
+    /** Nothing counts or times these lines. */
+    @ParameterizedTest
+    @ValueSource(strings = {"a", "a: b\r\n"})
+    void whatStandsBetweenChunksIsShort(String repeated) {
+        receive("POST / HTTP/1.1\r\nHost: h\r\nTransfer-Encoding: chunked\r\n\r\n" + "1\r\na\r\n".repeat(5_000));
+        receive(repeated.length() == 1 ? "1;" : "0\r\n");
+        String kibibyte = repeated.repeat(1_024 / repeated.length());
+        IntStream.range(0, 4).forEach(i -> receive(kibibyte));
+
+        assertThatThrownBy(() -> IntStream.range(0, 5).forEach(i -> receive(kibibyte)))
+                .isInstanceOf(TooLongFrameException.class);
     }
 }
