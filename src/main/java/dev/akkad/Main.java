@@ -15,6 +15,7 @@ import dev.akkad.server.HeapSizing;
 import dev.akkad.server.Launcher;
 import dev.akkad.server.Stopper;
 import dev.akkad.server.log.LogProvider;
+import dev.akkad.tls.HandshakeLimits;
 import dev.akkad.tls.TlsContext;
 import dev.akkad.training.member.TrainingRun;
 import java.io.PrintStream;
@@ -27,6 +28,7 @@ public final class Main {
 
     public static void main(String[] arguments) throws InterruptedException {
         LogProvider.install();
+        HandshakeLimits.applyToProcess();
         List<String> all = Typed.arguments(arguments);
         String program = all.isEmpty() ? "" : all.get(0);
         List<String> rest = all.subList(Math.min(1, all.size()), all.size());

@@ -2,6 +2,7 @@ package dev.akkad.cli;
 
 import dev.akkad.cli.command.CommandTree;
 import dev.akkad.input.Typed;
+import dev.akkad.tls.HandshakeLimits;
 import dev.akkad.toolkit.parser.Failure;
 import dev.akkad.toolkit.parser.Parsed;
 import dev.akkad.toolkit.session.GlobalFlags;
@@ -18,6 +19,7 @@ public final class Akkadctl {
     private Akkadctl() {}
 
     public static void main(String[] arguments) throws InterruptedException {
+        HandshakeLimits.applyToProcess();
         Preload.forCalls();
         if (System.getProperty("slf4j.provider") == null) {
             // Set first: Netty's search for a logging framework would take longer than a client command itself.

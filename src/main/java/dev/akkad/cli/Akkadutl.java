@@ -4,6 +4,7 @@ import dev.akkad.cli.utl.Job;
 import dev.akkad.cli.utl.UtlTree;
 import dev.akkad.input.Typed;
 import dev.akkad.server.log.LogProvider;
+import dev.akkad.tls.HandshakeLimits;
 import dev.akkad.toolkit.session.Io;
 import java.util.List;
 
@@ -13,6 +14,7 @@ public final class Akkadutl {
 
     public static void main(String[] arguments) throws InterruptedException {
         LogProvider.install();
+        HandshakeLimits.applyToProcess();
         int exitCode = run("akkadutl", Typed.arguments(arguments), Runner.standardIo());
         System.exit(exitCode);
     }

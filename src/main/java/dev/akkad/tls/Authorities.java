@@ -6,8 +6,10 @@ import java.security.Principal;
 import java.security.cert.CertPathValidator;
 import java.security.cert.CertPathValidatorException;
 import java.security.cert.CertPathValidatorException.BasicReason;
+import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
+import java.security.cert.PKIXCertPathChecker;
 import java.security.cert.PKIXParameters;
 import java.security.cert.PKIXReason;
 import java.security.cert.TrustAnchor;
@@ -15,6 +17,7 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
 import java.util.Set;
@@ -32,15 +35,12 @@ final class Authorities {
     private static final String UNKNOWN = "x509: certificate signed by unknown authority";
 
     private final List<X509Certificate> trusted;
-    private final List<TrustAnchor> anchors;
+    private final List<X509Certificate> anchors;
 
     /** @param given empty = the JDK's trust store */
     Authorities(List<X509Certificate> given) throws GeneralSecurityException {
         this.trusted = given.isEmpty() ? ofTheJdk() : List.copyOf(given);
-        this.anchors = trusted.stream()
-                .filter(Authorities::mayIssue)
-                .map(authority -> new TrustAnchor(authority, null))
-                .toList();
+        this.anchors = trusted.stream().filter(Authorities::mayIssue).toList();
     }
 
     /** A trusted certificate that is not a CA vouches only for itself. */
@@ -77,11 +77,11 @@ final class Authorities {
             Principal issuer = path.get(path.size() - 1).getIssuerX500Principal();
             Predicate<X509Certificate> hasIssued =
                     other -> other.getSubjectX500Principal().equals(issuer);
-            for (TrustAnchor anchor : anchors) {
+            for (X509Certificate anchor : anchors) {
                 try {
-                    if (hasIssued.test(anchor.getTrustedCert())) {
+                    if (hasIssued.test(anchor)) {
                         validate(path, anchor);
-                        found.add(new TrustPath(path, anchor.getTrustedCert()));
+                        found.add(new TrustPath(path, anchor));
                     }
                 } catch (GeneralSecurityException e) {
                     refusal = new CertificateException(inGoWords(e, path, anchor));
@@ -99,7 +99,8 @@ final class Authorities {
         return found;
     }
 
-    private static String inGoWords(GeneralSecurityException failure, List<X509Certificate> path, TrustAnchor anchor) {
+    private static String inGoWords(
+            GeneralSecurityException failure, List<X509Certificate> path, X509Certificate anchor) {
         if (failure instanceof CertPathValidatorException invalid) {
             CertPathValidatorException.Reason reason = invalid.getReason();
             X509Certificate certificate = path.get(Math.max(0, invalid.getIndex()));
@@ -112,7 +113,7 @@ final class Authorities {
             if (reason == BasicReason.INVALID_SIGNATURE || reason == PKIXReason.NO_TRUST_ANCHOR) {
                 return UNKNOWN + " (possibly because of \"" + failure.getMessage()
                         + "\" while trying to verify candidate authority certificate \""
-                        + HostNames.commonName(anchor.getTrustedCert()) + "\")";
+                        + HostNames.commonName(anchor) + "\")";
             }
         }
         return "x509: " + failure.getMessage();
@@ -123,11 +124,40 @@ final class Authorities {
         return "x509: certificate has expired or is not yet valid: current time is " + side + " " + limit;
     }
 
-    private static void validate(List<X509Certificate> path, TrustAnchor anchor) throws GeneralSecurityException {
-        PKIXParameters parameters = new PKIXParameters(Set.of(anchor));
+    /**
+     * The anchor is only a name and a key. Given its certificate, PKIX would demand the key id and serial number that
+     * the path names, which change when an authority is issued again with the same key.
+     */
+    private static void validate(List<X509Certificate> path, X509Certificate anchor) throws GeneralSecurityException {
+        PKIXParameters parameters = new PKIXParameters(
+                Set.of(new TrustAnchor(anchor.getSubjectX500Principal(), anchor.getPublicKey(), null)));
+        parameters.addCertPathChecker(new DistributionPoints());
         parameters.setRevocationEnabled(false);
         parameters.setPolicyQualifiersRejected(false);
         CertPathValidator.getInstance("PKIX")
                 .validate(CertificateFactory.getInstance("X.509").generateCertPath(path), parameters);
+    }
+
+    /** Lets the places of revocation lists be critical, as Go does. Neither fetches a list. */
+    private static final class DistributionPoints extends PKIXCertPathChecker {
+        private static final String EXTENSION = "2.5.29.31";
+
+        @Override
+        public void init(boolean isForward) {}
+
+        @Override
+        public boolean isForwardCheckingSupported() {
+            return true;
+        }
+
+        @Override
+        public Set<String> getSupportedExtensions() {
+            return Set.of(EXTENSION);
+        }
+
+        @Override
+        public void check(Certificate certificate, Collection<String> unresolved) {
+            unresolved.remove(EXTENSION);
+        }
     }
 }

@@ -25,9 +25,6 @@ import org.jspecify.annotations.Nullable;
 final class BoringSslContexts {
     static final List<String> GROUPS = List.of("X25519MLKEM768", "x25519", "secp256r1", "secp384r1", "secp521r1");
 
-    /** The JDK's limit. */
-    private static final int HANDSHAKE_MESSAGE_BYTES_MAX = 32 * 1024;
-
     private static final Cleaner CLEANER = Cleaner.create();
 
     private final List<ReferenceCountedOpenSslContext> built = new ArrayList<>();
@@ -62,7 +59,7 @@ final class BoringSslContexts {
                 .protocols(Protocols.TLS13)
                 .ciphers(Protocols.DEFAULT.suites()) // Netty finds the kind of key by those of TLS 1.2
                 .option(OpenSslContextOption.GROUPS, GROUPS.toArray(new String[0]))
-                .option(OpenSslContextOption.MAX_CERTIFICATE_LIST_BYTES, HANDSHAKE_MESSAGE_BYTES_MAX)
+                .option(OpenSslContextOption.MAX_CERTIFICATE_LIST_BYTES, HandshakeLimits.MESSAGE_BYTES_MAX)
                 .applicationProtocolConfig(new ApplicationProtocolConfig(
                         ApplicationProtocolConfig.Protocol.ALPN,
                         ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,

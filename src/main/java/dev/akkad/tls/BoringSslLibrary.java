@@ -53,7 +53,7 @@ final class BoringSslLibrary {
             return Optional.of("akkad.tls=jdk is set");
         }
         for (String option : JDK_OPTIONS) {
-            if (System.getProperty(option) != null) {
+            if (HandshakeLimits.isChosen(option)) {
                 return Optional.of(option + " is set");
             }
         }

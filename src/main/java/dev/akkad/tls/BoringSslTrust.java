@@ -11,9 +11,6 @@ import javax.net.ssl.X509ExtendedTrustManager;
 
 /** Gives {@link PeerCheck} the chains that BoringSSL receives, in the form in which the JDK would. */
 final class BoringSslTrust extends X509ExtendedTrustManager {
-    /** The lowest limit of any JDK. */
-    private static final int CHAIN_LENGTH_MAX = 8;
-
     private final PeerCheck check;
 
     BoringSslTrust(PeerCheck check) {
@@ -42,9 +39,8 @@ final class BoringSslTrust extends X509ExtendedTrustManager {
 
     /** Netty's wrappers parse late, and hide a {@link SubjectlessCertificate}. */
     private static X509Certificate[] parsed(X509Certificate[] chain) throws GeneralSecurityException {
-        if (chain.length > CHAIN_LENGTH_MAX) {
-            // Not a verdict: the JDK decides at the next attempt.
-            throw new IllegalArgumentException("a chain of " + chain.length + " certificates");
+        if (chain.length > HandshakeLimits.CHAIN_LENGTH_MAX) {
+            throw new CertificateException("a chain of " + chain.length + " certificates");
         }
         X509Certificate[] parsed = new X509Certificate[chain.length];
         for (int i = 0; i < chain.length; i++) {

@@ -23,6 +23,8 @@ final class Der {
     static final int SET = 0x31;
     /** Base of the context-specific constructed tags; add the field's number. */
     static final int FIELD = 0xa0;
+    /** The same for a field that holds a string. */
+    static final int PRIMITIVE_FIELD = 0x80;
 
     private static final int LONG_FORM = 0x80;
 

@@ -2,11 +2,10 @@ package dev.akkad.tls;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;
-import java.security.cert.CertificateParsingException;
+import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import javax.naming.InvalidNameException;
@@ -18,6 +17,7 @@ import javax.security.auth.x500.X500Principal;
 final class HostNames {
     static final int DNS_NAME = 2;
     static final int IP_ADDRESS = 7;
+    private static final String ALTERNATIVE_NAMES = "2.5.29.17";
 
     private HostNames() {}
 
@@ -60,16 +60,21 @@ final class HostNames {
                 : "x509: certificate is not valid for any names, but wanted to match " + host;
     }
 
+    /** Read from the encoding, because the JDK shows no name at all if one is odd, such as a URI without a scheme. */
     static List<String> alternatives(X509Certificate certificate, int kind) {
+        byte[] extension = certificate.getExtensionValue(ALTERNATIVE_NAMES);
         List<String> names = new ArrayList<>();
         try {
-            Collection<List<?>> all = certificate.getSubjectAlternativeNames();
-            for (List<?> entry : all == null ? List.<List<?>>of() : all) {
-                if (entry.get(0) instanceof Integer type && type == kind) {
-                    names.add(String.valueOf(entry.get(1)));
+            for (byte[] name : extension == null ? List.<byte[]>of() : Der.inside(Der.content(extension))) {
+                if (name[0] == (byte) (Der.PRIMITIVE_FIELD + kind)) {
+                    byte[] value = Der.content(name);
+                    names.add(
+                            kind == IP_ADDRESS
+                                    ? InetAddress.getByAddress(value).getHostAddress()
+                                    : new String(value, StandardCharsets.US_ASCII));
                 }
             }
-        } catch (CertificateParsingException e) {
+        } catch (IllegalArgumentException | UnknownHostException e) {
             return List.of(); // matches no host
         }
         return names;

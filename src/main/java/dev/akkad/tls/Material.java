@@ -11,6 +11,7 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -178,8 +179,24 @@ final class Material {
         return new OwnKey(KeyFiles.certified(keyFile, key, chain.get(0).getPublicKey()), chain);
     }
 
+    /** Those of a CA file, where etcd takes a certificate under any label. */
     static List<X509Certificate> certificates(Path file) throws TlsException {
-        return certificates(file, bytes(file));
+        byte[] text = bytes(file);
+        List<X509Certificate> certificates = certificates(file, text);
+        Pem.blocks(text).stream()
+                .filter(block -> !block.label().equals("CERTIFICATE"))
+                .forEach(block -> bareCertificate(block.content()).ifPresent(certificates::add));
+        return certificates;
+    }
+
+    /** OpenSSL's TRUSTED CERTIFICATE is none if settings follow it, because those may withdraw the trust. */
+    private static Optional<X509Certificate> bareCertificate(byte[] content) {
+        try {
+            X509Certificate certificate = CertificateReader.read(content);
+            return Arrays.equals(certificate.getEncoded(), content) ? Optional.of(certificate) : Optional.empty();
+        } catch (GeneralSecurityException e) {
+            return Optional.empty();
+        }
     }
 
     private static List<X509Certificate> certificates(Path file, byte[] text) throws TlsException {

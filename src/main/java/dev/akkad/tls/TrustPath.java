@@ -2,10 +2,12 @@ package dev.akkad.tls;
 
 import java.io.IOException;
 import java.security.cert.CertificateException;
+import java.security.cert.CertificateParsingException;
 import java.security.cert.X509CertSelector;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A chain that PKIX has accepted, and the further checks that Go makes on it.
@@ -36,8 +38,10 @@ record TrustPath(List<X509Certificate> signed, X509Certificate trusted) {
         if (trusted.getBasicConstraints() >= 0 && signed.size() - 1 > trusted.getBasicConstraints()) {
             return Optional.of("x509: too many intermediates for path length constraint");
         }
-        if (!areNamesPermitted()) {
-            return Optional.of("x509: a root or intermediate certificate is not authorized to sign for this name");
+        for (X509Certificate issuer : unappliedConstraints()) {
+            if (!areNamesPermitted(issuer)) {
+                return Optional.of("x509: a root or intermediate certificate is not authorized to sign for this name");
+            }
         }
         return allows(trusted, use) ? Optional.empty() : Optional.of(WRONG_USE);
     }
@@ -47,10 +51,26 @@ record TrustPath(List<X509Certificate> signed, X509Certificate trusted) {
         return uses == null || uses.contains(use) || uses.contains(ANY_USE);
     }
 
-    private boolean areNamesPermitted() throws CertificateException {
-        if (signed.isEmpty() || trusted.getExtensionValue(NAME_CONSTRAINTS) == null) {
-            return true;
+    /** The issuers whose name constraints PKIX has left out: the trusted one, and all if it could not read the names. */
+    private List<X509Certificate> unappliedConstraints() {
+        if (signed.isEmpty()) {
+            return List.of();
         }
+        return Stream.concat(
+                        signed.stream().skip(hasReadableNames(signed.get(0)) ? signed.size() : 1), Stream.of(trusted))
+                .filter(issuer -> issuer.getExtensionValue(NAME_CONSTRAINTS) != null)
+                .toList();
+    }
+
+    private static boolean hasReadableNames(X509Certificate certificate) {
+        try {
+            return certificate.getSubjectAlternativeNames() != null;
+        } catch (CertificateParsingException e) {
+            return false;
+        }
+    }
+
+    private boolean areNamesPermitted(X509Certificate issuer) throws CertificateException {
         X509CertSelector permitting = new X509CertSelector();
         try {
             for (int kind : List.of(HostNames.DNS_NAME, HostNames.IP_ADDRESS)) {
@@ -61,6 +81,6 @@ record TrustPath(List<X509Certificate> signed, X509Certificate trusted) {
         } catch (IOException e) {
             throw new CertificateException("x509: " + e.getMessage(), e);
         }
-        return permitting.match(trusted);
+        return permitting.match(issuer);
     }
 }

@@ -336,6 +336,7 @@ final class TlsContextTest {
             value = {
                 "/CN=a|keyUsage=keyEncipherment,dataEncipherment",
                 "/CN=a|nsCertType=email",
+                "/CN=a|subjectAltName=URI:relative,DNS:etcd_1",
                 "/CN=a|extendedKeyUsage=critical,anyExtendedKeyUsage",
                 "/|basicConstraints=CA:FALSE"
             })

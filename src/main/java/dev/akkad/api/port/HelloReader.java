@@ -1,6 +1,7 @@
 package dev.akkad.api.port;
 
 import dev.akkad.tls.ClientHello;
+import dev.akkad.tls.HandshakeLimits;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.ChannelHandlerContext;
@@ -13,8 +14,8 @@ import java.util.concurrent.Executor;
  * and the unread bytes to the handler that suits the hello.
  */
 final class HelloReader extends ByteToMessageDecoder {
-    /** A client sends nothing after its hello until it is answered, and the JDK accepts a hello of half this. */
-    private static final int WAITING_BYTES_MAX = 64 << 10;
+    /** A client sends nothing after its hello until it is answered. The rest is for the heads of its records. */
+    private static final int WAITING_BYTES_MAX = HandshakeLimits.MESSAGE_BYTES_MAX + (1 << 10);
 
     private final ListenTls tls;
     private final Handshakes handshakes;
