@@ -1,7 +1,5 @@
 package dev.akkad.api;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.akkad.base.Bytes;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -84,16 +82,20 @@ public final class RawHttp2 implements AutoCloseable {
     }
 
     public void post(int stream, String path, String contentType, List<String> more) {
-        ByteArrayOutputStream block = new ByteArrayOutputStream();
         List<String> headers = new ArrayList<>(List.of(
                 ":method POST", ":scheme http", ":path " + path, ":authority x", "content-type " + contentType));
         headers.addAll(more);
+        open(stream, headers);
+    }
+
+    /** @param headers all of them, as {@code name value} */
+    public void open(int stream, List<String> headers) {
+        ByteArrayOutputStream block = new ByteArrayOutputStream();
         for (String header : headers) {
             block.write(0); // a literal without indexing
             for (String part : header.split(" ", 2)) {
-                byte[] text = part.getBytes(StandardCharsets.US_ASCII);
-                assertThat(text.length).isLessThan(127);
-                block.write(text.length);
+                byte[] text = part.getBytes(StandardCharsets.UTF_8);
+                writeLength(block, text.length);
                 block.writeBytes(text);
             }
         }
@@ -105,21 +107,34 @@ public final class RawHttp2 implements AutoCloseable {
         }
     }
 
+    /** See RFC 7541, 5.1. */
+    private static void writeLength(ByteArrayOutputStream block, int length) {
+        block.write(Math.min(length, 127));
+        for (int rest = length - 127; rest >= 0; rest = rest < 128 ? -1 : rest >> 7) {
+            block.write(rest < 128 ? rest : 128 | (rest & 127));
+        }
+    }
+
     /** The next frame of this type, skipping others; null if the connection ends first. */
     public @Nullable Frame next(int type) {
+        Frame frame = next();
+        while (frame != null && frame.type() != type) {
+            frame = next();
+        }
+        return frame;
+    }
+
+    /** Null if the connection ends first. */
+    public @Nullable Frame next() {
         try {
-            while (true) {
-                int length = in.readUnsignedByte() << 16;
-                length |= in.readUnsignedShort();
-                int found = in.readUnsignedByte();
-                int flags = in.readUnsignedByte();
-                int stream = in.readInt();
-                byte[] payload = new byte[length];
-                in.readFully(payload);
-                if (found == type) {
-                    return new Frame(found, flags, stream, Bytes.wrap(payload));
-                }
-            }
+            int length = in.readUnsignedByte() << 16;
+            length |= in.readUnsignedShort();
+            int type = in.readUnsignedByte();
+            int flags = in.readUnsignedByte();
+            int stream = in.readInt();
+            byte[] payload = new byte[length];
+            in.readFully(payload);
+            return new Frame(type, flags, stream, Bytes.wrap(payload));
         } catch (EOFException e) {
             return null;
         } catch (IOException e) {
