@@ -189,7 +189,7 @@ public final class Http2Codec extends Http2ConnectionHandler {
             initialSettings(new Http2Settings()
                     .maxConcurrentStreams(limits.streams())
                     .initialWindowSize(limits.streamWindowBytes())
-                    .maxHeaderListSize(limits.headerBytes()));
+                    .maxHeaderListSize(Math.max(limits.lineBytes(), limits.headerBytes())));
             // Netty would also count the resets of streams that were answered, so Http2Requests counts them instead.
             decoderEnforceMaxRstFramesPerWindow(0, 0);
             encoderEnforceMaxRstFramesPerWindow(limits.resets(), HttpLimits.RESET_WINDOW_SECONDS);

@@ -5,7 +5,7 @@ import io.netty.handler.codec.http2.Http2CodecUtil;
 /**
  * What a client may send on one connection.
  *
- * @param lineBytes of an HTTP/1 request line
+ * @param lineBytes of a request line. HTTP/2 sends that among the headers, which may then be as long
  * @param headerBytes of all headers of a request
  * @param streams that may be open at once over HTTP/2
  * @param resets of unanswered streams by the client, or of any by the server, within {@link #RESET_WINDOW_SECONDS}
