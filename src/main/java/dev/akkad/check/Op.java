@@ -21,14 +21,13 @@ public record Op(
         return action instanceof Action.Read read && read.serializable();
     }
 
-    /** For one that has a result. */
-    String sentence() {
-        return "client %s's %s on %s %s".formatted(client, action, member, result);
+    /** Without its result. */
+    String call() {
+        return "client %s's %s on %s".formatted(client, action, member);
     }
 
     @Override
     public String toString() {
-        return "client %s's %s on %s (which %s)"
-                .formatted(client, action, member, result == null ? "got no answer" : result);
+        return "%s (which %s)".formatted(call(), result == null ? "got no answer" : result);
     }
 }

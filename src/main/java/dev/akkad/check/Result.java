@@ -11,7 +11,7 @@ public sealed interface Result {
     record Found(long revision, List<Version> versions) implements Result {
         @Override
         public String toString() {
-            return "found " + (versions.isEmpty() ? "nothing" : versions) + " at revision " + revision;
+            return "found " + Prose.list(versions) + " at revision " + revision;
         }
     }
 

@@ -133,12 +133,11 @@ public final class RevisionCheck {
         }
         answers.values().stream()
                 .flatMap(List::stream)
-                .forEach(op ->
-                        violations.add(Violation.of(op, "answered with a revision that was never committed: " + op)));
+                .forEach(op -> violations.add(Violation.of(op, op + " names a revision that was never committed")));
         explained.forEach((revision, op) -> {
             if (revision < 2 || revision > state.revision()) {
                 violations.add(
-                        Violation.of(op, "lost: nothing was committed at revision %d for %s".formatted(revision, op)));
+                        Violation.of(op, "%s is lost: nothing was committed at revision %d".formatted(op, revision)));
             }
         });
     }
@@ -167,11 +166,13 @@ public final class RevisionCheck {
         if (op == null) {
             violations.add(Violation.at(
                     commit.revision(),
-                    "nobody asked for revision %d: %s".formatted(commit.revision(), commit.changes())));
+                    "nobody asked for the %s, which is revision %d"
+                            .formatted(Prose.list(commit.changes()), commit.revision())));
         } else if (!couldBe(op, commit, before)) {
             violations.add(Violation.of(
                     op,
-                    "revision %d is %s, which %s cannot have made".formatted(commit.revision(), commit.changes(), op)));
+                    "revision %d is the %s, which %s cannot have made"
+                            .formatted(commit.revision(), Prose.list(commit.changes()), op)));
         }
     }
 
@@ -198,7 +199,12 @@ public final class RevisionCheck {
                 List<Result.Version> expected = state.range(read.from(), read.to());
                 if (!found.versions().equals(expected)) {
                     violations.add(Violation.of(
-                            op, "%s is wrong, because revision %d holds %s".formatted(op, state.revision(), expected)));
+                            op,
+                            "the answer to %s is not the data of revision %d: it %s"
+                                    .formatted(
+                                            op.call(),
+                                            state.revision(),
+                                            Prose.difference(expected, found.versions()))));
                 }
             } else if (op.action() instanceof Action.Write write && op.result() instanceof Result.Wrote wrote) {
                 boolean holds = state.holds(write.guards());
@@ -224,8 +230,8 @@ public final class RevisionCheck {
             if (op.result().revision() < before || changed && op.result().revision() == before) {
                 violations.add(Violation.of(
                         op,
-                        "stale: %s. Revision %d had been answered before that call began."
-                                .formatted(op.sentence(), before)));
+                        "the answer to %s is stale: it is of revision %d, but %d was answered before the call began"
+                                .formatted(op.call(), op.result().revision(), before)));
             }
         }
         explained.forEach((revision, op) -> {
@@ -244,7 +250,8 @@ public final class RevisionCheck {
                 long revision = op.result().revision();
                 Long before = seen.put(session, revision);
                 if (before != null && revision < before && op.isSerializable()) {
-                    violations.add(Violation.of(op, "went back from revision %d: %s".formatted(before, op)));
+                    violations.add(Violation.of(
+                            op, "%s went back from revision %d to revision %d".formatted(op.call(), before, revision)));
                 }
             }
         }

@@ -46,7 +46,7 @@ public final class WatchCheck {
         }
         check.nothingMissingUpTo(completeTo, "at the end");
         return check.violations.stream()
-                .map(found -> Violation.at(found.revision(), watch.name() + ": " + found.text()))
+                .map(found -> Violation.at(found.revision(), watch.name() + " " + found.text()))
                 .toList();
     }
 
@@ -109,7 +109,8 @@ public final class WatchCheck {
             if (seen.modRevision() > delivery.revision()) {
                 violations.add(Violation.at(
                         seen.modRevision(),
-                        "the header says revision %d, before its own event %s".formatted(delivery.revision(), seen)));
+                        "received a response of revision %d with a later event, %s"
+                                .formatted(delivery.revision(), seen)));
             }
             event(seen);
         }
@@ -121,12 +122,13 @@ public final class WatchCheck {
             violations.add(Violation.at(
                     seen.modRevision(), "began at revision %d but received %s".formatted(watch.startRevision(), seen)));
         } else if (place == null) {
-            violations.add(Violation.at(seen.modRevision(), "never happened: " + seen));
+            violations.add(Violation.at(seen.modRevision(), "received " + seen + ", which never happened"));
         } else if (place < next) {
-            violations.add(Violation.at(seen.modRevision(), "delivered again, or late: " + seen));
+            violations.add(Violation.at(seen.modRevision(), "received " + seen + " again, or too late"));
         } else {
             if (place > next) {
-                violations.add(Violation.at(seen.modRevision(), "skipped: " + expected.subList(next, place)));
+                violations.add(
+                        Violation.at(seen.modRevision(), "skipped " + Prose.list(expected.subList(next, place))));
             }
             next = place + 1;
         }
@@ -140,7 +142,8 @@ public final class WatchCheck {
         if (missing > next) {
             violations.add(Violation.at(
                     expected.get(next).modRevision(),
-                    "not delivered %s (revision %d): %s".formatted(when, revision, expected.subList(next, missing))));
+                    "was at revision %d %s, but had not received %s"
+                            .formatted(revision, when, Prose.list(expected.subList(next, missing)))));
         }
     }
 
@@ -152,7 +155,7 @@ public final class WatchCheck {
             for (WatchRecord.Seen seen : delivery.events()) {
                 if (complete.contains(seen.modRevision())) {
                     violations.add(Violation.at(
-                            seen.modRevision(), "revision %d came in two responses".formatted(seen.modRevision())));
+                            seen.modRevision(), "received revision %d in two responses".formatted(seen.modRevision())));
                 }
                 current.add(seen.modRevision());
             }
