@@ -444,7 +444,9 @@ enum Script {
         stage.pass(SECOND);
         long left = stage.timeToLive(heir, 1);
         stage.expect(
-                "the new leader continues from the checkpoint: %d s left".formatted(left), 50 <= left && left <= 55);
+                "the new leader continues a lease from its checkpoint, with 50 to 55 s left",
+                50 <= left && left <= 55,
+                "it has " + left + " s");
     }
 
     /** Only a majority that lost its data could cause this, so the script forges the follower's journal instead. */

@@ -13,6 +13,7 @@ import dev.akkad.sim.report.Report;
 import dev.akkad.sim.report.Trace;
 import java.util.Arrays;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,9 @@ final class MutantsTest {
     /** Each needs several long runs, which would take half of this package's time in the default tier. */
     private static final List<Mutant> COSTLY =
             named("append-unchecked,changes-overlap,published-unwritten,compaction-forgotten,founds-unanswered");
+
+    /** How Java prints a record, a collection or an exception. One of etcd's own messages has a bracket. */
+    private static final Pattern DUMP = Pattern.compile("\\[(?!lastIndex)|[{\\x00]|\\bjava\\.|\\bdev\\.akkad\\.");
 
     private static List<Mutant> named(String keys) {
         return Arrays.stream(keys.split(",", -1)).map(Mutant::named).toList();
@@ -51,9 +55,10 @@ final class MutantsTest {
         assertThat(mutant.isConvictedBy(report))
                 .as("%s %s", mutant, report.findings())
                 .isTrue();
-        assertThat(report.findings().get(0).text())
-                .as("%s is explained without raw records", mutant)
-                .doesNotContainPattern("[A-Z]\\w+\\[\\w+=");
+        assertThat(report.findings())
+                .as("%s is explained in sentences", mutant)
+                .allSatisfy(finding ->
+                        assertThat(finding.text()).doesNotContainPattern(DUMP).containsPattern("[.?…]$"));
         assertThat(mutant.isConvictedBy(Simulation.run(report.options())))
                 .as("without %s the same seed is sound", mutant)
                 .isFalse();

@@ -1,5 +1,6 @@
 package dev.akkad.sim.autopilot;
 
+import dev.akkad.base.EnumNames;
 import dev.akkad.machine.request.MemberChange;
 import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.machine.request.Request;
@@ -11,6 +12,7 @@ import dev.akkad.sim.judge.Judge;
 import dev.akkad.sim.judge.Recovery;
 import dev.akkad.sim.options.DataLoss;
 import dev.akkad.sim.report.Findings;
+import dev.akkad.sim.script.Stage;
 import dev.akkad.sim.workload.Question;
 import dev.akkad.sim.world.ChangedValues;
 import dev.akkad.sim.world.PilotHost;
@@ -18,6 +20,7 @@ import dev.akkad.sim.world.SimMember;
 import dev.akkad.sim.world.Volume;
 import dev.akkad.sim.world.World;
 import dev.akkad.store.memory.DiskFaults.File;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -109,7 +112,8 @@ public final class AutopilotRun {
     private void committed(ConfigChange change) {
         world.tally().count("autopilot: " + change.type());
         if (loss.keepsMembers()) {
-            unsafe("%s of member %x, although no disk was lost for good".formatted(change.type(), change.memberId()));
+            unsafe("autopilot changed the membership (%s %s), although no disk was lost for good"
+                    .formatted(EnumNames.of(change.type()), world.nameOf(change.memberId())));
         }
         for (SimMember member : members) {
             Volume volume = member.pilot().volume();
@@ -226,8 +230,8 @@ public final class AutopilotRun {
     }
 
     private void stalled(String what) {
-        recovery.liveness(
-                "not within %d s: %s: %s %s".formatted(HEALS_SECONDS_MAX, what, membership(), world.states()));
+        recovery.liveness(Stage.overdue(what, Duration.ofSeconds(HEALS_SECONDS_MAX)) + "\nThe cluster has "
+                + world.consensus().describe(membership()) + world.states());
     }
 
     private void unsafe(String text) {

@@ -125,7 +125,7 @@ final class DataLosses {
         pass(seconds / 2);
         if (!world.consensus().membership().equals(before)
                 || emptied.stream().anyMatch(member -> member.pilot().volume().memberId != 0)) {
-            unsafe("autopilot has acted without a majority: " + world.states());
+            unsafe("autopilot has acted without a majority" + world.states());
         }
         for (int i = 0; i < lost.size(); i++) {
             faults.bringBack(emptied.get(i), lost.get(i));
@@ -225,7 +225,7 @@ final class DataLosses {
             member.start();
         }
         if (!await(() -> history() != 0, WAIT_SECONDS_MAX)) {
-            recovery.liveness("the second founding gets no history: " + world.states());
+            recovery.liveness("the second founding gets no history" + world.states());
         } else if (history() == first) {
             unsafe("two foundings serve under history %x".formatted(first));
         }

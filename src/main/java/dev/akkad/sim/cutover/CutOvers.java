@@ -1,5 +1,7 @@
 package dev.akkad.sim.cutover;
 
+import dev.akkad.base.EnumNames;
+import dev.akkad.check.Prose;
 import dev.akkad.lease.Lease;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.kv.ReadBudget;
@@ -17,6 +19,7 @@ import dev.akkad.sim.options.Setting;
 import dev.akkad.sim.script.Stage;
 import dev.akkad.sim.workload.Question;
 import dev.akkad.sim.world.Administrator;
+import dev.akkad.sim.world.CallText;
 import dev.akkad.sim.world.LocalReader;
 import dev.akkad.sim.world.SimMember;
 import dev.akkad.sim.world.SimWatcher;
@@ -30,6 +33,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Scripts that move the clients to the {@link OtherCluster} and back, in the steps of {@code akkadctl follow}. */
 public final class CutOvers {
@@ -214,7 +218,7 @@ public final class CutOvers {
         do {
             long expected = Math.min(reached + BATCH, source.revision());
             reached = submit(other.batch(model.stateId(), reached + 1, BATCH)).revision();
-            stage.expect("a replay reaches revision %d, not %d".formatted(expected, reached), reached == expected);
+            stage.expect("a replay reaches revision " + expected, reached == expected, "it reaches " + reached);
         } while (reached < source.revision());
         submit(new StandbyRequest.CopyCompaction(model.stateId(), source.compactRevision()));
         submit(new StandbyRequest.CopyAccounts(model.stateId(), source.accounts()));
@@ -239,7 +243,8 @@ public final class CutOvers {
 
     private void decide(List<StandbyRequest.Transition> rivals) {
         long before = model.stateId();
-        repeat("one of " + rivals, () -> rivals.forEach(this::send), () -> model.stateId() != before);
+        String modes = rivals.stream().map(rival -> EnumNames.of(rival.mode())).collect(Collectors.joining(" or "));
+        repeat("the change of mode to " + modes, () -> rivals.forEach(this::send), () -> model.stateId() != before);
         rivals.forEach(this::send);
         world.laterMillis(random.nextInt(DELAY_MILLIS_MAX), () -> rivals.forEach(this::send));
     }
@@ -247,8 +252,15 @@ public final class CutOvers {
     private void awaitMembers() {
         for (SimMember member : world.members()) {
             StandbyState state = ((Response.Standby) call(() -> member, STATUS)).state();
-            expectEqual(member, List.of(model.mode(), model.stateId()), List.of(state.mode(), state.id()));
+            stage.expect(
+                    member.name() + " is in " + describe(model.mode(), model.stateId()),
+                    state.mode() == model.mode() && state.id() == model.stateId(),
+                    "it is in " + describe(state.mode(), state.id()));
         }
+    }
+
+    private static String describe(Mode mode, long stateId) {
+        return "the mode %s, with the state id %d".formatted(EnumNames.of(mode), stateId);
     }
 
     /** Only while neither cluster takes writes. */
@@ -256,27 +268,36 @@ public final class CutOvers {
         awaitMembers();
         Machine source = other.machine();
         for (SimMember member : world.members()) {
-            expectEqual(
-                    member,
-                    source.hashKv(0),
-                    new Outcome.Done(call(() -> member, (node, reply) -> node.hashKv(0, reply))));
+            Outcome hash = source.hashKv(0);
+            expectAsSource(member, "hash", hash, call(() -> member, (node, reply) -> node.hashKv(0, reply)));
             Response.LeaseLeases leases = (Response.LeaseLeases) call(() -> member, MemberAccess::leases);
-            expectEqual(
-                    member,
-                    source.leases().stream().map(Lease::id).toList(),
-                    leases.ids().stream().sorted().toList());
+            List<String> expected = source.leases().stream()
+                    .map(Lease::id)
+                    .map(Long::toHexString)
+                    .toList();
+            List<String> found =
+                    leases.ids().stream().sorted().map(Long::toHexString).toList();
+            stage.expect(
+                    member.name() + " has the leases of its source",
+                    expected.equals(found),
+                    "it " + Prose.difference(expected, found));
             for (Request query : List.of(new AuthRequest.Status(), new AuthRequest.UserList())) {
-                expectEqual(
+                expectAsSource(
                         member,
+                        "accounts",
                         source.read(Principal.SELF, query, ReadBudget.ENDLESS),
-                        new Outcome.Done(call(() -> member, new Question.Submit(query))));
+                        call(() -> member, new Question.Submit(query)));
             }
             world.tally().count("hashes compared");
         }
     }
 
-    private void expectEqual(SimMember member, Object expected, Object found) {
-        stage.expect("%s has %s; it has %s".formatted(member.name(), expected, found), expected.equals(found));
+    private void expectAsSource(SimMember member, String what, Outcome ofSource, Response response) {
+        Outcome found = new Outcome.Done(response);
+        stage.expect(
+                "%s has the %s of its source".formatted(member.name(), what),
+                ofSource.equals(found),
+                "it answers \"%s\", and the source \"%s\"".formatted(CallText.of(found), CallText.of(ofSource)));
     }
 
     private void send(Request request) {
@@ -296,7 +317,7 @@ public final class CutOvers {
             }
         };
         repeat(
-                "a call in " + model.mode(),
+                "a call in the mode " + EnumNames.of(model.mode()),
                 () -> world.clientNetwork().ask(member.get(), question, answered, () -> {}),
                 () -> !responses.isEmpty());
         return responses.get(0);

@@ -72,7 +72,7 @@ final class LeaseDeadlines {
             world.findings()
                     .add(
                             Findings.Kind.SAFETY,
-                            "lease %d expired %d ms too early".formatted(id, TimeUnit.NANOSECONDS.toMillis(early)));
+                            "lease %x expired %d ms too early".formatted(id, TimeUnit.NANOSECONDS.toMillis(early)));
         }
     }
 

@@ -90,7 +90,7 @@ final class SimTarget implements Party<RuntimeException> {
     private Response call(Supplier<SimMember> member, Request request) {
         List<Response> responses = new ArrayList<>();
         ask(member, request, responses);
-        stage.await(request.getClass().getSimpleName() + " succeeds", TIMEOUT, () -> !responses.isEmpty());
+        stage.await("a " + request.getClass().getSimpleName() + " succeeds", TIMEOUT, () -> !responses.isEmpty());
         return responses.get(0);
     }
 

@@ -1,6 +1,7 @@
 package dev.akkad.sim.cutover;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.base.EnumNames;
 import dev.akkad.lease.Lease;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.request.AuthRequest;
@@ -92,11 +93,14 @@ final class StandbyClients {
         world.clientNetwork().askAny(random, new Question.Submit(request), outcome -> {
             if (isStandbyRefusal(outcome)) {
                 world.tally().count("requests refused by a standby");
-                forbid(isLocal || served && model.stateId() == stateId, "refused without cause", request);
+                forbid(isLocal || served && model.stateId() == stateId, "was refused without a cause", request);
             } else if (outcome instanceof Outcome.Done done && !isLocal) {
                 world.tally().count(isRead ? "reads answered" : "writes answered");
-                forbid(!served && model.promotions() == promotions, "answered while not serving", request);
-                forbid(done.response().revision() < revision, "answered before revision " + revision, request);
+                forbid(
+                        !served && model.promotions() == promotions,
+                        "was answered although the cluster must not serve",
+                        request);
+                forbid(done.response().revision() < revision, "was answered from before revision " + revision, request);
             }
         });
     }
@@ -111,12 +115,15 @@ final class StandbyClients {
                 world.tally().count("keep-alives refused by a standby");
             } else if (outcome instanceof Outcome.Done done
                     && done.response() instanceof Response.LeaseKeepAlive renewal) {
-                forbid(wasFenced && model.promotions() == promotions, "answered while not serving", renewal);
+                forbid(
+                        wasFenced && model.promotions() == promotions,
+                        "was answered although the cluster must not serve",
+                        renewal);
                 if (renewal.ttlSeconds() > 0) {
                     world.tally().count("leases renewed");
                     deadlines.renewed(lease, askedNanos);
                 } else {
-                    forbid(other.machine().lease(lease) != null, "a live lease was not found", renewal);
+                    forbid(other.machine().lease(lease) != null, "did not find a lease that is alive", renewal);
                 }
             }
         });
@@ -129,7 +136,11 @@ final class StandbyClients {
 
     private void forbid(boolean happened, String what, Object call) {
         if (happened) {
-            world.findings().add(Findings.Kind.SAFETY, "%s, in %s: %s".formatted(what, model.mode(), call));
+            world.findings()
+                    .add(
+                            Findings.Kind.SAFETY,
+                            "a %s %s. The cluster's mode is %s"
+                                    .formatted(call.getClass().getSimpleName(), what, EnumNames.of(model.mode())));
         }
     }
 }

@@ -118,7 +118,7 @@ public final class Takeovers {
         try {
             steps.run();
         } catch (Refusal | InterruptedException e) {
-            stage.expect("the cut-over is not refused: " + e, false);
+            stage.expect("the cut-over succeeds", false, "it stops with: " + e.getMessage());
         }
         pause(PAUSE_MILLIS_MAX);
         areClientsUp = false;
@@ -139,12 +139,15 @@ public final class Takeovers {
                 putAtEtcd("direct" + attempt);
                 stage.expect("a cut-over without its fence is not decided", !succeeds(steps::decide));
             }
-            stage.expect("it is aborted", protocol.resolve() == CutOverProtocol.Result.ABORTED && etcd.takesWrites());
+            stage.expect(
+                    "the cut-over is aborted",
+                    protocol.resolve() == CutOverProtocol.Result.ABORTED && etcd.takesWrites());
             world.tally().count("cut-overs aborted");
         }
         cutOver();
         etcd.disarm();
-        stage.expect("a repetition finds it complete", protocol.resolve() == CutOverProtocol.Result.COMPLETED);
+        stage.expect(
+                "a repetition finds the cut-over complete", protocol.resolve() == CutOverProtocol.Result.COMPLETED);
         protocol.fence(false);
     }
 

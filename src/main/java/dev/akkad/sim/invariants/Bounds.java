@@ -110,7 +110,10 @@ public final class Bounds {
         WatchMeters.HubLoad load = watches.hubLoad();
         check(member, "bytes in its watch hub", load.retainedBytes(), HUB_BYTES_MAX);
         if (load.walkedRevisions() > load.missedRevisions()) {
-            findings.add(Findings.Kind.LIVENESS, "joins on %s walk more than they missed: %s".formatted(member, load));
+            findings.add(
+                    Findings.Kind.LIVENESS,
+                    "to catch up, the watchers of %s went through %d revisions, although they had missed only %d"
+                            .formatted(member, load.walkedRevisions(), load.missedRevisions()));
         }
     }
 
@@ -152,7 +155,8 @@ public final class Bounds {
 
     private void check(String member, String what, long amount, long limit) {
         if (amount > limit) {
-            findings.add(Findings.Kind.SAFETY, "%s has %d %s, more than %d".formatted(member, amount, what, limit));
+            findings.add(
+                    Findings.Kind.SAFETY, "%s has %d %s, but the limit is %d".formatted(member, amount, what, limit));
         }
     }
 }

@@ -1,11 +1,13 @@
 package dev.akkad.sim.invariants;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.check.Prose;
 import dev.akkad.member.codec.CodecException;
 import dev.akkad.member.codec.EventCodec;
 import dev.akkad.raft.ConfigChange;
 import dev.akkad.raft.Entry;
 import dev.akkad.raft.Membership;
+import dev.akkad.raft.Message;
 import dev.akkad.raft.RaftEvent;
 import dev.akkad.raft.RaftLog;
 import dev.akkad.raft.WitnessState;
@@ -13,11 +15,12 @@ import dev.akkad.sim.report.Findings;
 import dev.akkad.sim.report.Tally;
 import dev.akkad.store.journal.JournalLog;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -35,7 +38,10 @@ public final class RaftInvariants {
     /** What was committed at an index: known as soon as one member has applied it. */
     private record Committed(long term, int hash) {}
 
-    private record Ballot(long term, long candidate) {}
+    /** Hears of each vote: when it is on its voter's disk, and when its candidate receives it before that. */
+    public interface VoteListener {
+        void voted(String voter, String candidate, long term, boolean isOnDisk);
+    }
 
     /** A member's log, rebuilt from its journal writes. */
     private static final class JournalState {
@@ -63,7 +69,7 @@ public final class RaftInvariants {
     private final Bounds bounds;
     private final SortedMap<Long, JournalState> members = new TreeMap<>();
     private final Map<Long, Long> leaderOfTerm = new HashMap<>();
-    private final Map<Ballot, Set<Long>> votes = new HashMap<>();
+    private final Votes votes = new Votes(this::name);
     /** How many members stood for each term. */
     private final TreeMap<Long, Integer> candidates = new TreeMap<>();
 
@@ -80,6 +86,7 @@ public final class RaftInvariants {
     private BiPredicate<Long, WitnessState> ownsClaim = (member, pairing) -> false;
     private Consumer<ConfigChange> whenChanged = change -> {};
     private Consumer<Entry> whenCommitted = entry -> {};
+    private VoteListener whenVoted = (voter, candidate, term, isOnDisk) -> {};
     private long newestTerm;
 
     public RaftInvariants(Findings findings, Tally tally, Bounds bounds) {
@@ -103,6 +110,10 @@ public final class RaftInvariants {
         whenCommitted = listener;
     }
 
+    public void whenVoted(VoteListener listener) {
+        whenVoted = listener;
+    }
+
     /** @param witness tells whether a member has won the claim of a pairing */
     public void acceptTakeovers(BiPredicate<Long, WitnessState> witness) {
         ownsClaim = witness;
@@ -111,6 +122,13 @@ public final class RaftInvariants {
     /** The last membership that is durable on a member, committed or not. */
     public Membership journaledMembership(long id) {
         return journal(id).log.membership();
+    }
+
+    /** The log on a member's disk, if that is known. */
+    public Optional<RaftLog> journaledLog(long id) {
+        return Optional.ofNullable(members.get(id))
+                .filter(journal -> journal.readable && !journal.wiped)
+                .map(journal -> journal.log);
     }
 
     /** The membership after all committed changes. */
@@ -136,8 +154,34 @@ public final class RaftInvariants {
         return journal;
     }
 
+    private String name(long id) {
+        return members.containsKey(id) ? journal(id).name : "member " + Long.toHexString(id);
+    }
+
+    private String names(Collection<Long> ids) {
+        return Prose.list(ids.stream().map(this::name).toList());
+    }
+
+    /** Such as {@code the voters m1 and m2}, for the text of a finding. */
+    public String describe(Membership membership) {
+        WitnessState witness = membership.witness();
+        return "the voters " + names(membership.voters())
+                + (membership.learners().isEmpty() ? "" : ", the learners " + names(membership.learners()))
+                + (witness.id() == 0 ? "" : ", a witness as of entry " + witness.changeIndex());
+    }
+
     private void violation(String text) {
         findings.add(Findings.Kind.SAFETY, text);
+    }
+
+    /** The picture shows who has this entry. */
+    private void violationAt(long index, String text) {
+        findings.add(Findings.Kind.SAFETY, text, Map.of("entry", index));
+    }
+
+    /** The picture shows the votes of this term. */
+    private void badElection(long term, long leader, String text) {
+        findings.add(Findings.Kind.SAFETY, text + "." + votes.irregularities(term, leader), Map.of("term", term));
     }
 
     /** The member that won the newest election, whether or not it still leads; 0 if there was none. */
@@ -171,10 +215,22 @@ public final class RaftInvariants {
 
     /** Whether the member holds an entry, or has voted for another. */
     public boolean hasTakenPart(long id) {
-        return journal(id).log.lastIndex() > 0
-                || votes.entrySet().stream()
-                        .anyMatch(given -> given.getKey().candidate() != id
-                                && given.getValue().contains(id));
+        return journal(id).log.lastIndex() > 0 || votes.hasVotedForAnother(id);
+    }
+
+    /** A member is about to handle these messages. */
+    public void received(List<Message> messages) {
+        for (Message message : messages) {
+            if (message instanceof Message.VoteResponse vote && vote.granted()) {
+                voted(vote.term(), vote.from(), vote.to(), false);
+            }
+        }
+    }
+
+    private void voted(long term, long voter, long candidate, boolean isOnDisk) {
+        if (votes.add(term, voter, candidate, isOnDisk)) {
+            whenVoted.voted(name(voter), name(candidate), term, isOnDisk);
+        }
     }
 
     /** These records are durable on a member. */
@@ -187,7 +243,8 @@ public final class RaftInvariants {
                 events.forEach(event -> fold(id, journal, event));
             } catch (CodecException | RuntimeException | AssertionError e) {
                 journal.readable = false;
-                violation("%s wrote an unreadable journal record: %s".formatted(journal.name, e));
+                violation("%s wrote a record to its journal that cannot be replayed: %s"
+                        .formatted(journal.name, e.getMessage()));
             }
         }
     }
@@ -198,8 +255,7 @@ public final class RaftInvariants {
             return;
         }
         if (event instanceof RaftEvent.VoteCast vote) {
-            votes.computeIfAbsent(new Ballot(vote.term(), vote.candidate()), ballot -> new TreeSet<>())
-                    .add(id);
+            voted(vote.term(), id, vote.candidate(), true);
             if (vote.candidate() == id) {
                 candidates.merge(vote.term(), 1, Integer::sum);
             }
@@ -207,23 +263,27 @@ public final class RaftInvariants {
             for (Entry entry : appended.entries()) {
                 Committed known = at(entry.index());
                 if (known != null && known.term() != entry.term() && journal.holds(entry.index(), known.term())) {
-                    violation("%s replaced committed entry %d of term %d by one of term %d"
-                            .formatted(journal.name, entry.index(), known.term(), entry.term()));
+                    violationAt(
+                            entry.index(),
+                            "%s replaced the committed entry %d of term %d on its disk by one of term %d"
+                                    .formatted(journal.name, entry.index(), known.term(), entry.term()));
                 }
             }
         } else if (event instanceof RaftEvent.SnapshotInstalled installed) {
             tally.count("snapshots installed");
             Committed known = at(installed.index());
             if (known == null || known.term() != installed.term()) {
-                violation("%s installed a snapshot at %d of an uncommitted entry"
-                        .formatted(journal.name, installed.index()));
+                violationAt(
+                        installed.index(),
+                        "%s installed a snapshot that ends with entry %d, which is not committed"
+                                .formatted(journal.name, installed.index()));
             } else if (!installed.membership().equals(membershipAt(installed.index()))) {
-                violation("%s installed a snapshot at %d with %s, but the membership was %s"
+                violation("%s installed a snapshot of entry %d with %s, but at that entry the cluster had %s"
                         .formatted(
                                 journal.name,
                                 installed.index(),
-                                installed.membership(),
-                                membershipAt(installed.index())));
+                                describe(installed.membership()),
+                                describe(membershipAt(installed.index()))));
             }
             journal.changes.clear();
         } else if (event instanceof RaftEvent.LogCompacted) {
@@ -245,7 +305,10 @@ public final class RaftInvariants {
             return; // a learner only copies it
         }
         if (!ownsClaim.test(id, journal.log.membershipAt(entry.index()).witness())) {
-            violation("%s takes over at %d without owning the claim".formatted(journal.name, entry.index()));
+            violationAt(
+                    entry.index(),
+                    "%s took over alone with entry %d, although it does not own the claim at the witness"
+                            .formatted(journal.name, entry.index()));
         }
         takeovers.put(entry.index(), journal);
         newestTerm = Math.max(newestTerm, entry.term());
@@ -267,9 +330,11 @@ public final class RaftInvariants {
                 if (before != null && before > committed.size() && before > journal.log.baseIndex()) {
                     long term = journal.log.term(before);
                     Membership voters = journal.log.membershipAt(before - 1);
-                    if (holders(before, term, voters) < voters.quorum() && !isTakenOver(before, term)) {
-                        violation("%s has a change at %d, but the one at %d is not committed"
-                                .formatted(journal.name, entry.index(), before));
+                    if (holders(before, term, voters).size() < voters.quorum() && !isTakenOver(before, term)) {
+                        violationAt(
+                                before,
+                                "%s changed the membership in entry %d before the change in entry %d was committed"
+                                        .formatted(journal.name, entry.index(), before));
                     }
                 }
             }
@@ -280,11 +345,10 @@ public final class RaftInvariants {
         return Objects.requireNonNull(memberships.floorEntry(index)).getValue();
     }
 
-    private long holders(long index, long term, Membership membership) {
+    private List<Long> holders(long index, long term, Membership membership) {
         return membership.voters().stream()
-                .map(members::get)
-                .filter(journal -> journal != null && journal.holds(index, term))
-                .count();
+                .filter(id -> members.containsKey(id) && journal(id).holds(index, term))
+                .toList();
     }
 
     private @Nullable Committed at(long index) {
@@ -296,8 +360,10 @@ public final class RaftInvariants {
         JournalState journal = journal(id);
         journal.applied = index;
         if (index > committed.size()) {
-            violation("%s has stored up to %d, but nothing beyond %d is committed"
-                    .formatted(journal.name, index, committed.size()));
+            violationAt(
+                    index,
+                    "the store of %s has the entries up to %d, but only those up to %d are committed"
+                            .formatted(journal.name, index, committed.size()));
         }
     }
 
@@ -315,7 +381,10 @@ public final class RaftInvariants {
         JournalState journal = journal(id);
         Committed known = at(index);
         if (journal.readable && known != null && !journal.holds(index, known.term())) {
-            violation("%s has stored entry %d ahead of its journal".formatted(journal.name, index));
+            violationAt(
+                    index,
+                    "%s wrote the result of entry %d to its store before the entry was in the log on its disk"
+                            .formatted(journal.name, index));
         }
     }
 
@@ -331,7 +400,7 @@ public final class RaftInvariants {
                 .map(id -> journal(id).log)
                 .filter(log -> index <= log.baseIndex()
                         || index <= log.lastIndex()
-                                && holders(index, log.term(index), membership) >= membership.quorum())
+                                && holders(index, log.term(index), membership).size() >= membership.quorum())
                 .findFirst()
                 .orElse(own.log);
     }
@@ -348,7 +417,7 @@ public final class RaftInvariants {
             return;
         }
         if (index > log.lastIndex()) {
-            violation("%s applied entry %d, which is not durable there".formatted(journal.name, index));
+            violationAt(index, "%s applied entry %d before that entry was on its disk".formatted(journal.name, index));
             return;
         }
         if (index <= log.baseIndex()) {
@@ -358,13 +427,17 @@ public final class RaftInvariants {
         Committed now = new Committed(entry.term(), hash(entry));
         Committed known = at(index);
         if (known != null && !known.equals(now)) {
-            violation("%s applied another entry at %d: of term %d, not %d"
-                    .formatted(journal.name, index, now.term(), known.term()));
+            violationAt(
+                    index,
+                    "%s applied entry %d of term %d, but a different entry %d, of term %d, had been applied before"
+                            .formatted(journal.name, index, now.term(), index, known.term()));
         }
         if (known == null) {
             if (index != committed.size() + 1L) {
-                violation("%s applied entry %d first, but %d was the last"
-                        .formatted(journal.name, index, committed.size()));
+                violationAt(
+                        index,
+                        "%s applied entry %d, although no member has applied entry %d"
+                                .formatted(journal.name, index, committed.size() + 1));
                 return;
             }
             committed.add(now);
@@ -387,12 +460,22 @@ public final class RaftInvariants {
     /** A change is committed by the membership before it, and later entries by the membership after it. */
     private void checkDurable(JournalState by, long index, long term) {
         Membership membership = membershipAt(index - 1);
-        long holders = holders(index, term, membership);
-        if (holders < membership.quorum() && !isTakenOver(index, term)) {
-            violation("%s applied entry %d of term %d, which is durable on %d of %d"
-                    .formatted(
-                            by.name, index, term, holders, membership.voters().size()));
+        List<Long> holders = holders(index, term, membership);
+        if (holders.size() < membership.quorum() && !isTakenOver(index, term)) {
+            violationAt(
+                    index,
+                    "%s applied entry %d of term %d, although %s it on disk. %s"
+                            .formatted(by.name, index, term, only(holders), majority("A commit", membership)));
         }
+    }
+
+    private String only(List<Long> ids) {
+        return ids.isEmpty() ? "no voter has" : "only " + names(ids) + (ids.size() == 1 ? " has" : " have");
+    }
+
+    private static String majority(String what, Membership membership) {
+        return "%s needs %d of the %d voters"
+                .formatted(what, membership.quorum(), membership.voters().size());
     }
 
     /** A member believes that it leads this term. */
@@ -401,7 +484,10 @@ public final class RaftInvariants {
         JournalState journal = journal(id);
         if (other != null) {
             if (other != id) {
-                violation("term %d has two leaders: %s and %s".formatted(term, journal(other).name, journal.name));
+                badElection(
+                        term,
+                        id,
+                        "term %d has two leaders, %s and %s".formatted(term, journal(other).name, journal.name));
             }
             return;
         }
@@ -409,24 +495,32 @@ public final class RaftInvariants {
         newestTerm = Math.max(newestTerm, term);
         // The leader may not know yet that the last change in its log is committed.
         RaftLog log = journal.log;
-        Set<Long> given = votes.getOrDefault(new Ballot(term, id), Set.of());
+        List<Long> given = votes.onDisk(term, id);
         Membership before = log.membershipAt(Math.max(log.baseIndex(), log.lastConfigIndex() - 1));
         if (!isMajority(given, log.membership()) && !isMajority(given, before)) {
-            violation("%s leads term %d by durable votes of %s, but the membership is %s, previously %s"
-                    .formatted(journal.name, term, given, log.membership(), before));
+            List<Long> counted =
+                    given.stream().filter(log.membership()::isVoter).toList();
+            badElection(
+                    term,
+                    id,
+                    "%s became the leader of term %d, although %s a vote for it on disk. %s"
+                            .formatted(journal.name, term, only(counted), majority("A leader", log.membership())));
         }
         for (long index = Math.max(1, committed.size() - 20L); index <= committed.size(); index++) {
             Committed entry = at(index);
             // A leader of an older term, elected by delayed votes, may lack the entry: it cannot commit anything.
             boolean mustHold = committedBy.get((int) index - 1) < term;
             if (mustHold && entry != null && !journal.holds(index, entry.term())) {
-                violation("%s leads term %d without committed entry %d".formatted(journal.name, term, index));
+                violationAt(
+                        index,
+                        "%s became the leader of term %d, although its log lacks the committed entry %d"
+                                .formatted(journal.name, term, index));
                 return;
             }
         }
     }
 
-    private static boolean isMajority(Set<Long> votes, Membership membership) {
+    private static boolean isMajority(List<Long> votes, Membership membership) {
         return membership.voters().stream().filter(votes::contains).count() >= membership.quorum();
     }
 }

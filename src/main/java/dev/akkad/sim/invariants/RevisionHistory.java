@@ -46,16 +46,26 @@ public final class RevisionHistory {
         } else if (!known.equals(change)) {
             findings.add(
                     Findings.Kind.SAFETY,
-                    "members differ at revision %d.%d: %s on %s, %s before"
-                            .formatted(revision.main(), revision.sub(), text(change), member, text(known)));
+                    "the members disagree about revision %d: on %s it is %s, but it was first applied as %s"
+                            .formatted(revision.main(), member, text(change), text(known)));
         }
     }
 
     private static String text(Change change) {
         KeyValue kv = KeyValueCodec.decode(change.encoded());
-        return change.tombstone()
-                ? "delete " + kv.key().utf8()
-                : kv.key().utf8() + "=" + kv.value().utf8();
+        if (change.tombstone()) {
+            return "the delete of " + kv.key().utf8();
+        }
+        String value = kv.value().utf8();
+        return "the put of %s = %s (version %d, created at %d%s)"
+                .formatted(
+                        kv.key().utf8(),
+                        value.matches("\\p{Print}{1,40}")
+                                ? value
+                                : "a " + kv.value().length() + "-byte value",
+                        kv.version(),
+                        kv.createRevision(),
+                        kv.lease() == 0 ? "" : ", with lease " + Long.toHexString(kv.lease()));
     }
 
     /** The highest revision of any member; 1 if nothing was written. */

@@ -103,7 +103,8 @@ public final class Judge {
             case ILLEGAL ->
                 unsafe(
                         new Violation(
-                                "revisions %d to %d are not linearizable".formatted(from, from + revisions),
+                                "revisions %d to %d are not linearizable: no order of calls explains the answers"
+                                        .formatted(from, from + revisions),
                                 null,
                                 from + revisions),
                         "");

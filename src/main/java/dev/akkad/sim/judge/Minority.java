@@ -8,22 +8,29 @@ import java.util.function.BiConsumer;
 @SuppressWarnings("ImmutableEnumChecker") // stateless functions
 public enum Minority {
     /** Their processes have ended. */
-    DEAD((world, member) -> member.crash()),
+    DEAD("no process on", (world, member) -> member.crash()),
     /** Their disks hang; they keep sending messages. */
-    HANGING((world, member) -> member.trouble().stall(Long.MAX_VALUE / 2)),
+    HANGING("a hanging disk on", (world, member) -> member.trouble().stall(Long.MAX_VALUE / 2)),
     /** Their disks are full. */
-    FULL((world, member) -> member.trouble().fill(true)),
+    FULL("a full disk on", (world, member) -> member.trouble().fill(true)),
     /** They send but do not receive. */
-    DEAF((world, member) -> world.network().cutTo(member.id())),
+    DEAF("no message reaching", (world, member) -> world.network().cutTo(member.id())),
     /** They receive but do not send. */
-    MUTE((world, member) -> world.network().cutFrom(member.id())),
+    MUTE("no message leaving", (world, member) -> world.network().cutFrom(member.id())),
     /** Their stores refuse writes; their journals work. */
-    STUCK((world, member) -> member.trouble().stickStore(true));
+    STUCK("a store that refuses writes on", (world, member) -> member.trouble().stickStore(true));
 
+    private final String text;
     private final BiConsumer<World, SimMember> harm;
 
-    Minority(BiConsumer<World, SimMember> harm) {
+    Minority(String text, BiConsumer<World, SimMember> harm) {
+        this.text = text;
         this.harm = harm;
+    }
+
+    /** The words before the members' names. */
+    String text() {
+        return text;
     }
 
     public void harm(World world, SimMember member) {

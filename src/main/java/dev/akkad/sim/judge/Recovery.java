@@ -1,5 +1,6 @@
 package dev.akkad.sim.judge;
 
+import dev.akkad.check.Prose;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Response;
 import dev.akkad.member.MemberStatus;
@@ -7,6 +8,7 @@ import dev.akkad.raft.Membership;
 import dev.akkad.sim.options.Fault;
 import dev.akkad.sim.options.Setting;
 import dev.akkad.sim.report.Findings;
+import dev.akkad.sim.world.CallText;
 import dev.akkad.sim.world.KeptLease;
 import dev.akkad.sim.world.ServiceCheck;
 import dev.akkad.sim.world.SimMember;
@@ -19,6 +21,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -79,7 +82,7 @@ public final class Recovery {
         }
         // A log of a few entries overflows faster than a slow disk takes them, and then another snapshot is right.
         if (world.options().of(Setting.QUEUES) == 0) {
-            world.network().traffic().checkSnapshots(world.findings());
+            world.network().traffic().checkSnapshots(world.findings(), world::nameOf);
         }
         stopNonMembers();
         world.stopWork();
@@ -100,7 +103,8 @@ public final class Recovery {
                                 member.isUp() && member.node().status().raft().applied() >= committed),
                 CATCH_UP_NANOS + world.electionTimeout().toNanos() * CATCH_UP_ELECTIONS);
         if (!done) {
-            liveness("all healed, but not every member applies up to %d: %s".formatted(committed, world.states()));
+            liveness("all faults are healed, but not every member applies the entries up to %d%s"
+                    .formatted(committed, world.states()));
         }
         return done;
     }
@@ -151,14 +155,15 @@ public final class Recovery {
         }
         KeptLease lease = new KeptLease(world, "", core);
         if (!await(lease::isHeld, timeoutNanos())) {
-            liveness("all healed, but no lease is granted: " + world.states());
+            liveness("all faults are healed, but no lease is granted" + world.states());
             return false;
         }
-        world.tell("minority", "", () -> minority + " " + names(others));
+        String harm = minority.text() + " " + names(others);
+        world.tell("minority", "", () -> harm);
         others.forEach(member -> minority.harm(world, member));
         world.tally().count("minority " + minority);
         long until = world.loop().nowNanos() + lease.nanos() * 3 / 2;
-        String who = "a majority beside " + names(others) + " " + minority;
+        String who = "with " + harm + ", the other members";
         boolean done = serves(core, who, world.servesWithinNanos());
         world.loop().run(until, () -> !world.findings().isEmpty() || lease.isLost());
         // Once more: by now the queues of the others may be full.
@@ -167,8 +172,8 @@ public final class Recovery {
             world.findings()
                     .add(
                             Findings.Kind.SAFETY,
-                            "a lease of %d s expired despite keep-alives to a majority beside %s %s"
-                                    .formatted(TimeUnit.NANOSECONDS.toSeconds(lease.nanos()), names(others), minority));
+                            "with %s, a lease of %d s expired, although its keep-alives went to a sound majority"
+                                    .formatted(harm, TimeUnit.NANOSECONDS.toSeconds(lease.nanos())));
         }
         lease.release();
         others.forEach(SimMember::crash);
@@ -177,8 +182,8 @@ public final class Recovery {
         return done && world.findings().isEmpty();
     }
 
-    private static List<String> names(List<SimMember> members) {
-        return members.stream().map(SimMember::name).toList();
+    private static String names(List<SimMember> members) {
+        return Prose.list(members.stream().map(SimMember::name).toList());
     }
 
     public void liveness(String text) {
@@ -227,7 +232,11 @@ public final class Recovery {
                 .filter(member -> membership.isVoter(member.id()))
                 .toList());
         if (left.size() < membership.quorum()) {
-            world.findings().add(Findings.Kind.INTERNAL, "the nemesis left no majority of " + membership);
+            world.findings()
+                    .add(
+                            Findings.Kind.INTERNAL,
+                            "the faults left no majority of "
+                                    + world.consensus().describe(membership));
             return List.of();
         }
         for (SimMember member : unwanted) {
@@ -246,10 +255,7 @@ public final class Recovery {
         boolean done = await(() -> removed().isEmpty());
         if (!done && world.findings().isEmpty()) {
             world.findings()
-                    .add(
-                            Findings.Kind.LIVENESS,
-                            "removed members are still running: "
-                                    + removed().stream().map(SimMember::name).toList());
+                    .add(Findings.Kind.LIVENESS, "a removed member must exit, but " + names(removed()) + " did not");
         }
         return done && world.findings().isEmpty();
     }
@@ -296,7 +302,8 @@ public final class Recovery {
         ServiceCheck service = new ServiceCheck(world, members, 0);
         boolean done = await(service::isDone, nanos);
         if (!done) {
-            liveness("%s must serve, but does not answer %s: %s".formatted(who, service.unanswered(), world.states()));
+            liveness("%s must serve, but there is no answer to %s%s"
+                    .formatted(who, service.unanswered(), world.states()));
         }
         return done && world.findings().isEmpty();
     }
@@ -332,21 +339,35 @@ public final class Recovery {
         world.findings()
                 .add(
                         Findings.Kind.LIVENESS,
-                        "all healed, but the cluster does not converge at revision %d: %s. Watchers behind: %s"
-                                        .formatted(last, world.states(), behind)
-                                + (world.operator().waitsForBackup() ? " a backup does not end" : "")
-                                + (world.leases().isOver(world.revisions()) ? "" : " leases do not end"));
+                        "all faults are healed, but the cluster does not come to rest at revision " + last
+                                + (behind.isEmpty() ? "" : ". Events are still owed to " + Prose.list(behind))
+                                + (world.operator().waitsForBackup() ? ". A backup does not end" : "")
+                                + (world.leases().isOver(world.revisions()) ? "" : ". Some leases do not end")
+                                + world.states());
     }
 
     private void compareHashes() {
         askForHashes();
         if (!await(this::areOfOneState)) {
-            world.findings().add(Findings.Kind.LIVENESS, "members returned no hashes of one revision: " + hashes);
+            world.findings()
+                    .add(
+                            Findings.Kind.LIVENESS,
+                            "the members do not all return a hash of the same revision" + hashLines());
         } else if (hashes.values().stream().distinct().count() > 1) {
-            world.findings().add(Findings.Kind.SAFETY, "members have different hashes: " + hashes);
+            world.findings()
+                    .add(
+                            Findings.Kind.SAFETY,
+                            "the members' data differ, because their hashes of one revision do" + hashLines());
         } else {
             world.tally().add("hashes compared", hashes.size());
         }
+    }
+
+    private String hashLines() {
+        return hashes.entrySet().stream()
+                .map(hash -> "\n" + world.nameOf(hash.getKey()) + " answers: "
+                        + CallText.of(new Outcome.Done(hash.getValue())))
+                .collect(Collectors.joining());
     }
 
     private void askForHashes() {

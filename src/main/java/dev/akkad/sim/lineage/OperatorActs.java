@@ -128,7 +128,7 @@ public final class OperatorActs {
             first.opening = Duration.ofSeconds(MEETING_SECONDS);
             first.start();
             stage.await(
-                    "it stops or serves",
+                    "the member stops or serves",
                     () -> first.serves() || first.supersession().isPresent());
             stage.expect("a lone founder that a leader addresses does not serve", !isAddressed || !first.serves());
             return;
@@ -173,7 +173,7 @@ public final class OperatorActs {
         sites.all.forEach(Site::start);
         awaitSummons();
         sites.pass(15, 20);
-        stage.expect("it waits for an operator", first.supersession().isPresent() && !first.isUp());
+        stage.expect("the member waits for an operator", first.supersession().isPresent() && !first.isUp());
         if (random.nextBoolean()) {
             first.history.mayBeSetAside = true;
             first.volume().supersession = first.supersession().map(Supersession::rejoining);

@@ -1,5 +1,6 @@
 package dev.akkad.sim.lineage;
 
+import dev.akkad.base.EnumNames;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.member.ExitReason;
 import dev.akkad.member.autopilot.Admissions;
@@ -199,7 +200,7 @@ final class Site extends PilotHost {
         world.tell("ends", flags().name(), () -> why + ": " + reason);
         world.tally().count("ended by itself: " + why);
         if (!history.exits.contains(why)) {
-            unsafe("exits, " + why + ": " + reason);
+            unsafe("exits for a reason (%s) that no act explains. It says: %s".formatted(EnumNames.of(why), reason));
         }
         crash();
     }

@@ -1,6 +1,7 @@
 package dev.akkad.sim.lineage;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.check.Prose;
 import dev.akkad.lineage.Lineage;
 import dev.akkad.machine.request.MemberChange;
 import dev.akkad.machine.request.MemberRecord;
@@ -156,8 +157,9 @@ final class Sites {
         List<String> keys = ((Response.Range) call(site, list))
                 .kvs().stream().map(kv -> kv.key().utf8()).toList();
         stage.expect(
-                site.flags().name() + " has the keys " + site.history.keys + "; it has " + keys,
-                keys.equals(List.copyOf(site.history.keys)));
+                site.flags().name() + " has exactly the acknowledged keys",
+                keys.equals(List.copyOf(site.history.keys)),
+                "it " + Prose.difference(site.history.keys, keys));
     }
 
     /** Until all three are voters of the rightful history, with the same keys. */

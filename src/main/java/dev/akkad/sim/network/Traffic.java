@@ -9,6 +9,7 @@ import dev.akkad.sim.report.Findings;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.LongFunction;
 
 /** The snapshots and entries that have crossed each link since {@link #reset}, and the bound on them. */
 public final class Traffic {
@@ -61,13 +62,13 @@ public final class Traffic {
     }
 
     /** Holds only for a time without faults, because any crash may cost a transfer. */
-    public void checkSnapshots(Findings findings) {
+    public void checkSnapshots(Findings findings, LongFunction<String> names) {
         snapshotBytes.forEach((link, bytes) -> {
             if (bytes > STORES_MAX * storeBytes + SLACK_BYTES) {
                 findings.add(
                         Findings.Kind.LIVENESS,
-                        "all healed, but member %x sent member %x %d bytes of snapshots, for a store of %d"
-                                .formatted(link.from(), link.to(), bytes, storeBytes));
+                        "all faults are healed, but %s sent %s %d bytes of snapshots, for a store of %d bytes"
+                                .formatted(names.apply(link.from()), names.apply(link.to()), bytes, storeBytes));
             }
         });
     }

@@ -179,7 +179,7 @@ final class ChangeScripts {
             pair.await("a member stops", () -> !member.isUp());
             member.start();
             pair.ledger.expectService(member, SimPair.LONE_START);
-            pair.await("it is a voter again", () -> !member.node().isRejoining());
+            pair.await("the member is a voter again", () -> !member.node().isRejoining());
         }
     }
 

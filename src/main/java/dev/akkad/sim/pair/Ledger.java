@@ -1,6 +1,7 @@
 package dev.akkad.sim.pair;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.check.Prose;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
@@ -117,7 +118,8 @@ final class Ledger {
         missing.filter(lost -> !lost.isEmpty())
                 .ifPresent(lost -> pair.stage.fail(
                         Findings.Kind.SAFETY,
-                        "a linearizable read at %s lacks the acknowledged writes %s".formatted(member.name(), lost)));
+                        "a linearizable read at %s lacks writes that were acknowledged: %s"
+                                .formatted(member.name(), Prose.list(lost))));
         return missing.isPresent();
     }
 

@@ -7,7 +7,6 @@ import dev.akkad.member.verdict.PairStatus;
 import dev.akkad.raft.Membership;
 import dev.akkad.sim.loop.Host;
 import dev.akkad.sim.options.Setting;
-import dev.akkad.sim.report.Findings;
 import dev.akkad.sim.script.Stage;
 import dev.akkad.sim.world.SimMember;
 import dev.akkad.sim.world.World;
@@ -101,16 +100,14 @@ final class SimPair {
 
     void await(String what, double timeouts, BooleanSupplier condition) {
         if (!within(timeouts, condition)) {
-            stage.fail(
-                    Findings.Kind.LIVENESS,
-                    "not within %d ms: %s. %s".formatted(time(timeouts).toMillis(), what, states()));
+            stage.timeOut(what, time(timeouts), states());
         }
     }
 
     private String states() {
         return world.states()
                 + running().stream()
-                        .map(member -> "; " + member.name() + " says "
+                        .map(member -> "\n" + member.name() + " says: "
                                 + member.node().pair().map(PairStatus::summary).orElse("nothing"))
                         .collect(Collectors.joining());
     }

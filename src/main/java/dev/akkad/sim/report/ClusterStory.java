@@ -68,7 +68,9 @@ public final class ClusterStory implements Trace {
         next.show(nanos, what, who, fields);
         if (what.equals("effect") && fields.get("until") instanceof Long until) {
             incidents.add(new Incident(nanos, until, String.valueOf(fields.get("text")), true));
-        } else if (what.equals("failure") && failure == null && fields.get("from") instanceof Long from) {
+        } else if (what.equals("failure")
+                && fields.get("from") instanceof Long from
+                && (failure == null || from < failure.nanos())) {
             failure = new Findings.Place(from, who);
         }
     }
@@ -78,7 +80,7 @@ public final class ClusterStory implements Trace {
         return List.copyOf(incidents);
     }
 
-    /** That of the first violation. */
+    /** That of the earliest violation. */
     public Optional<Findings.Place> failure() {
         return Optional.ofNullable(failure);
     }

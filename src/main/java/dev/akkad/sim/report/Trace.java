@@ -20,6 +20,10 @@ public interface Trace {
         return false;
     }
 
-    /** An event with fields of its own. @param fields numbers, texts and lists of numbers; one may be its text */
+    /**
+     * An event with fields of its own.
+     *
+     * @param fields numbers, booleans, texts and lists without texts; one may be its text
+     */
     default void show(long nanos, String what, String who, Map<String, Object> fields) {}
 }

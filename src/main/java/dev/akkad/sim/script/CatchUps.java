@@ -198,13 +198,17 @@ public final class CatchUps {
         long moved = world.network().traffic().bytesTo(member.id());
         long needed = (long) values * VALUE_BYTES;
         long snapshots = world.tally().of("snapshots received");
-        String result = "%d snapshots and %d bytes for a store of %d".formatted(snapshots, moved, needed);
+        String result = "%d snapshots and %d bytes for a store of %d bytes".formatted(snapshots, moved, needed);
         world.tell(
                 "note",
                 member.name(),
-                () -> result + " in " + Duration.ofNanos(world.loop().nowNanos() - began));
+                () -> result + " in "
+                        + Duration.ofNanos(world.loop().nowNanos() - began).toMillis() + " ms");
         if (snapshots != 1 || moved > needed * percentMax / 100) {
-            world.findings().add(Findings.Kind.LIVENESS, "catching up took " + result);
+            world.findings()
+                    .add(
+                            Findings.Kind.LIVENESS,
+                            member.name() + " should catch up with one snapshot and little else, but took " + result);
         }
     }
 }

@@ -44,7 +44,7 @@ public final class SlowDiskScripts {
             put(stage, stage.leader(), 1);
         });
         stage.await(
-                "it stops running ahead of a disk that has recovered",
+                "the member stops running ahead of a disk that has recovered",
                 Duration.ofMinutes(2),
                 () -> !stage.world.consensus().runsAhead(member.id()));
     }
@@ -54,7 +54,7 @@ public final class SlowDiskScripts {
         stage.pass(Duration.ofMillis(200));
         stage.expect(rule, revisionAt(member) < stage.world.revisions().last());
         stage.await(
-                "it catches up",
+                "the member catches up",
                 () -> revisionAt(member) == stage.world.revisions().last());
         stage.pass(stage.world.electionTimeout());
     }
@@ -77,15 +77,15 @@ public final class SlowDiskScripts {
             member.crash();
             member.start();
             stage.pass(stage.world.electionTimeout().multipliedBy(2));
-            stage.expect("its store fits its journal", member.isUp());
+            stage.expect("the member's store fits its journal", member.isUp());
             stage.expect(
-                    "it serves nothing before it has heard a leader",
+                    "the member serves nothing before it has heard a leader",
                     !member.node().startup().isWhole());
         }
         stage.world.network().mend();
-        stage.await("it serves again", () -> member.node().startup().isWhole());
+        stage.await("the member serves again", () -> member.node().startup().isWhole());
         stage.expect(
-                "it has all that it had served",
+                "the member has all that it had served",
                 revisionAt(member) == stage.world.revisions().last());
     }
 

@@ -12,6 +12,7 @@ import dev.akkad.member.settings.AutopilotSettings;
 import dev.akkad.mvcc.KeyRange;
 import dev.akkad.sim.report.Findings;
 import dev.akkad.sim.workload.Question;
+import dev.akkad.sim.world.CallText;
 import dev.akkad.sim.world.SimMember;
 import dev.akkad.sim.world.World;
 import dev.akkad.wire.pb.etcdserverpb.WatchResponse;
@@ -72,7 +73,7 @@ public final class Stage {
         try {
             script.accept(new Stage(world));
         } catch (Abort e) {
-            world.tell("abort", "", world::states);
+            world.tell("abort", "", () -> world.states().strip());
         }
     }
 
@@ -103,13 +104,28 @@ public final class Stage {
     public void await(String what, Duration limit, BooleanSupplier condition) {
         world.loop().run(world.loop().nowNanos() + limit.toNanos(), condition);
         if (!condition.getAsBoolean()) {
-            fail(Findings.Kind.LIVENESS, "not within %d ms: %s".formatted(limit.toMillis(), what));
+            timeOut(what, limit, "");
         }
     }
 
+    /** @param details lines, each after a line break */
+    public void timeOut(String what, Duration limit, String details) {
+        fail(Findings.Kind.LIVENESS, overdue(what, limit) + details);
+    }
+
+    /** The sentence for something that has not happened in time. */
+    public static String overdue(String what, Duration limit) {
+        return "the scenario expects that %s, but that has not happened within %d ms".formatted(what, limit.toMillis());
+    }
+
     public void expect(String what, boolean holds) {
+        expect(what, holds, "that is not so");
+    }
+
+    /** @param instead what is true if it does not hold */
+    public void expect(String what, boolean holds, String instead) {
         if (!holds) {
-            fail(Findings.Kind.SAFETY, "does not hold: " + what);
+            fail(Findings.Kind.SAFETY, "the scenario expects that %s, but %s".formatted(what, instead));
         }
     }
 
@@ -138,7 +154,10 @@ public final class Stage {
     /** Waits for the answer to a {@link #send}, which must not be an error. */
     public Response response(List<Outcome> answer) {
         await("a request is answered", () -> !answer.isEmpty());
-        expect("a request is carried out: " + answer, answer.get(0) instanceof Outcome.Done);
+        expect(
+                "a request is carried out",
+                answer.get(0) instanceof Outcome.Done,
+                "it is refused with \"" + CallText.of(answer.get(0)) + "\"");
         return ((Outcome.Done) answer.get(0)).response();
     }
 

@@ -1,11 +1,13 @@
 package dev.akkad.sim.script;
 
+import dev.akkad.check.Prose;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.MemberChange;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
 import dev.akkad.sim.workload.Question;
 import dev.akkad.sim.world.Administrator;
+import dev.akkad.sim.world.CallText;
 import dev.akkad.sim.world.LocalReader;
 import dev.akkad.sim.world.SimMember;
 import java.util.List;
@@ -27,7 +29,8 @@ public final class StartupScripts {
         List<Outcome> read = stage.send(leader, LocalReader.READ);
         stage.await("a member without a majority answers a serializable read", () -> !read.isEmpty());
         stage.expect(
-                "it has what it had applied, and no more", stage.response(read).revision() == revision);
+                "the member has what it had applied, and no more",
+                stage.response(read).revision() == revision);
     }
 
     public static void callAMemberThatLags(Stage stage) {
@@ -45,7 +48,11 @@ public final class StartupScripts {
                                 MemberChange.Kind.UPDATE, leader.id(), List.of("http://other:2380"), reply)));
         stage.await("the calls are answered", () -> answers.stream().noneMatch(List::isEmpty));
         stage.expect(
-                "the leader refuses anonymous calls: " + answers,
-                answers.stream().allMatch(List.of(ANONYMOUS)::equals));
+                "the leader refuses an anonymous keep-alive, time-to-live and change of a member",
+                answers.stream().allMatch(List.of(ANONYMOUS)::equals),
+                "the answers are "
+                        + Prose.list(answers.stream()
+                                .map(answer -> '"' + CallText.of(answer.get(0)) + '"')
+                                .toList()));
     }
 }

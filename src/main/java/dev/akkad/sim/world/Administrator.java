@@ -147,7 +147,8 @@ public final class Administrator {
                                 world.findings()
                                         .add(
                                                 Findings.Kind.SAFETY,
-                                                "%s served %s: %s".formatted(member.name(), who, outcome));
+                                                "%s served %s, although authentication is on"
+                                                        .formatted(member.name(), who));
                             } else {
                                 world.tally().count("strangers refused");
                             }

@@ -106,7 +106,7 @@ final class Answers {
         waiting.remove(received);
         if (outcome instanceof Outcome.Refused refusal) {
             if (TIME_OUTS.contains(refusal.error()) && !mayTimeOut(received)) {
-                report(received, "ends with " + refusal.error() + ", which no fault explains");
+                report(received, "ends with \"" + refusal.error().text() + "\", which no fault explains");
             }
         } else if (received.isLinearizableRead()) {
             overtakeOlder(received);
@@ -154,12 +154,12 @@ final class Answers {
     private void report(Received received, String what) {
         if (strictness > 0) {
             String kind = received.request == null
-                    ? "other"
+                    ? "call"
                     : received.request.getClass().getSimpleName();
             world.findings()
                     .add(
                             Findings.Kind.LIVENESS,
-                            "a request (%s) that reached %s at %d ms %s: %s"
+                            "a %s that reached %s at %d ms %s%s"
                                     .formatted(
                                             kind,
                                             received.member.name(),

@@ -1,11 +1,12 @@
 package dev.akkad.sim.world;
 
+import dev.akkad.check.Prose;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Response;
 import dev.akkad.sim.workload.Question;
 
-/** A call and its outcome in a few words, for the trace. */
-final class CallText {
+/** A call and its outcome in a few words, for the trace and for findings. */
+public final class CallText {
     private CallText() {}
 
     static String of(Question question) {
@@ -14,7 +15,7 @@ final class CallText {
                 : "call";
     }
 
-    static String of(Outcome outcome) {
+    public static String of(Outcome outcome) {
         if (outcome instanceof Outcome.Refused refused) {
             return refused.error().text();
         }
@@ -25,6 +26,14 @@ final class CallText {
         if (response instanceof Response.LeaseKeepAlive alive) {
             return alive.ttlSeconds() > 0 ? alive.ttlSeconds() + " s more" : "the lease has ended";
         }
-        return "done at revision " + response.revision();
+        String done = "done at revision " + response.revision();
+        if (response instanceof Response.HashKv hash) {
+            return "%s, hash %x, compacted up to %d".formatted(done, hash.hash(), hash.compactRevision());
+        }
+        if (response instanceof Response.AuthStatus status) {
+            return "%s, authentication %s, auth revision %d"
+                    .formatted(done, status.enabled() ? "on" : "off", status.authRevision());
+        }
+        return response instanceof Response.Names names ? done + ", with " + Prose.list(names.names()) : done;
     }
 }

@@ -33,6 +33,9 @@ final class Deaths implements Strikes.Listener {
     public void receives(Object message) {
         if (message instanceof RaftCommand.FromPeer payload) {
             world.bounds().checkPayload(member.name(), payload.messages());
+            if (member.isObserved()) {
+                world.consensus().received(payload.messages());
+            }
         }
     }
 
@@ -61,8 +64,14 @@ final class Deaths implements Strikes.Listener {
             world.findings()
                     .add(
                             Findings.Kind.LIVENESS,
-                            "all healed, but %s of %s failed %d times within %d s: %s"
-                                    .formatted(actor, member.name(), failures.size(), WINDOW_SECONDS, failure));
+                            "all faults are healed, but %s of %s failed %d times within %d s\nIt last threw %s: %s"
+                                    .formatted(
+                                            actor,
+                                            member.name(),
+                                            failures.size(),
+                                            WINDOW_SECONDS,
+                                            failure.getClass().getSimpleName(),
+                                            failure.getMessage()));
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.akkad.sim.world;
 
+import dev.akkad.check.Prose;
 import dev.akkad.sim.options.Setting;
 import dev.akkad.sim.report.Findings;
 import java.util.List;
@@ -66,7 +67,12 @@ final class FaultPause {
             return;
         }
         world.tally().count("majorities tried");
-        world.tell("trial", "", majority::toString);
+        world.tell(
+                "trial",
+                "",
+                () -> "the majority "
+                        + Prose.list(
+                                majority.members().stream().map(world::nameOf).toList()));
         List<SimMember> members = world.members().stream()
                 .filter(member -> majority.members().contains(member.id()))
                 .toList();
@@ -86,7 +92,7 @@ final class FaultPause {
             world.findings()
                     .add(
                             Findings.Kind.LIVENESS,
-                            "an undisturbed majority does not answer %s: %s"
+                            "no fault affects a majority of the members, but there is no answer to %s%s"
                                     .formatted(running.service().unanswered(), world.states()));
         }
         trial = null;

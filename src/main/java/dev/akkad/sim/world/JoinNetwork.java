@@ -35,7 +35,9 @@ public final class JoinNetwork {
         String first = owners.put(memberId, host);
         if (first != null) {
             world.findings()
-                    .add(Findings.Kind.SAFETY, "%s takes id %x, which %s has taken".formatted(host, memberId, first));
+                    .add(
+                            Findings.Kind.SAFETY,
+                            "%s takes the member id %x, which %s already has".formatted(host, memberId, first));
         }
     }
 

@@ -83,8 +83,8 @@ public final class KeptLease {
                 world.findings()
                         .add(
                                 Findings.Kind.SAFETY,
-                                "a lease of %d s expired despite keep-alives to an undisturbed majority"
-                                        .formatted(seconds));
+                                "lease %x of %d s expired, although its keep-alives went to a sound majority"
+                                        .formatted(id, seconds));
             }
             release();
             next.run();

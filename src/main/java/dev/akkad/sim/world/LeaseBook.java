@@ -3,6 +3,7 @@ package dev.akkad.sim.world;
 import dev.akkad.check.Action;
 import dev.akkad.check.Commit;
 import dev.akkad.check.Op;
+import dev.akkad.check.Prose;
 import dev.akkad.check.Result;
 import dev.akkad.mvcc.KeyValue;
 import dev.akkad.mvcc.Revision;
@@ -57,7 +58,7 @@ public final class LeaseBook {
         known.renewedNanos = Math.max(known.renewedNanos, askedNanos);
         world.tally().count("leases renewed");
         if (known.goneForCertain) {
-            violation(0, "lease %x was renewed after it was reported as not found".formatted(id));
+            violation(0, "", "lease %x was renewed after it was reported as not found".formatted(id));
         }
     }
 
@@ -71,9 +72,12 @@ public final class LeaseBook {
         recordOf(id).goneForCertain = true;
     }
 
-    /** @param revision that shows it; 0 if it happens now */
-    private void violation(long revision, String text) {
-        world.findings().add(Findings.Kind.SAFETY, text, world.placeOf(revision, ""));
+    /**
+     * @param revision that shows it; 0 if it happens now
+     * @param holder the client that has the lease; may be empty
+     */
+    private void violation(long revision, String holder, String text) {
+        world.findings().add(Findings.Kind.SAFETY, text, world.placeOf(revision, holder));
     }
 
     /** Whether all leased keys are gone, as they must be some time after the last renewal. */
@@ -121,12 +125,16 @@ public final class LeaseBook {
         });
         Set<String> found = new TreeSet<>();
         commit.changes().forEach(change -> found.add(change.key()));
+        String holder =
+                LeaseHolder.of(world.revisions().changesAt(commit.revision()).get(0));
         if (lease == 0 || !found.equals(expected)) {
             violation(
                     commit.revision(),
-                    "revision %d deleted %s, but lease %x has %s".formatted(commit.revision(), found, lease, expected));
+                    holder,
+                    "revision %d deleted %s, but lease %x has %s"
+                            .formatted(commit.revision(), Prose.list(found), lease, Prose.list(expected)));
         }
-        checkTime(commit.revision(), lease);
+        checkTime(commit.revision(), lease, holder, found);
         world.tally().count("leases ended");
         Action.Write write = new Action.Write(List.of(), commit.changes());
         return new Op(
@@ -138,7 +146,7 @@ public final class LeaseBook {
                 Long.MAX_VALUE);
     }
 
-    private void checkTime(long revision, long lease) {
+    private void checkTime(long revision, long lease, String holder, Set<String> keys) {
         LeaseRecord known = leases.get(lease);
         long at = world.revisions().madeAtNanos(revision);
         if (known == null || known.revokeAskedNanos <= at || known.renewedNanos > at) {
@@ -150,8 +158,14 @@ public final class LeaseBook {
         if (at < earliest) {
             violation(
                     revision,
-                    "lease %x of %d s ended %d ms too early, at revision %d"
-                            .formatted(lease, known.ttlSeconds, (earliest - at) / 1_000_000, revision));
+                    holder,
+                    "lease %x ended only %d ms after it was granted or renewed for %d s. Revision %d deleted %s"
+                            .formatted(
+                                    lease,
+                                    TimeUnit.NANOSECONDS.toMillis(at - known.renewedNanos),
+                                    known.ttlSeconds,
+                                    revision,
+                                    Prose.list(keys)));
         } else {
             world.tally().count("leases expired");
         }

@@ -46,6 +46,9 @@ final class LeaseHolder {
     /** The name of the holder that puts this key; empty if none does. */
     static String of(KeyValue leased) {
         String key = leased.key().utf8();
+        if (key.startsWith(KeptLease.PREFIX)) {
+            return KeptLease.PREFIX;
+        }
         return key.matches(PREFIX + "\\d+-\\d+") ? key.substring(0, key.indexOf('-')) : "";
     }
 

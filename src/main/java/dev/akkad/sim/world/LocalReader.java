@@ -58,7 +58,8 @@ public final class LocalReader {
             world.findings()
                     .add(
                             Findings.Kind.SAFETY,
-                            "%s answered at revision %d, after revision %d".formatted(member.name(), revision, lowest));
+                            "%s went back in time: it answered a read at revision %d, although it must know revision %d"
+                                    .formatted(member.name(), revision, lowest));
         }
     }
 }

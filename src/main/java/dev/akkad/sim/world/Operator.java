@@ -28,7 +28,10 @@ public final class Operator {
     public void start() {
         if (world.tally().of(ChangedValues.COUNTER) == 0
                 && alarms().anyMatch(alarm -> alarm.type() == Request.AlarmType.CORRUPT)) {
-            world.findings().add(Findings.Kind.SAFETY, "a CORRUPT alarm was raised: " + world.states());
+            world.findings()
+                    .add(
+                            Findings.Kind.SAFETY,
+                            "the alarm CORRUPT was raised, which says that the members' data differ" + world.states());
         } else if (world.options().of(Setting.QUOTA_BYTES) > 0 && world.isWorking() && isAlarmed()) {
             world.compactor().compactTo(world.revisions().last());
             clearAlarms();

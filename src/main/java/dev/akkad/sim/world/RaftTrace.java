@@ -6,16 +6,22 @@ import dev.akkad.member.codec.RaftLabel;
 import dev.akkad.member.meter.RaftMeters;
 import dev.akkad.member.node.HostedMember;
 import dev.akkad.member.state.LogTail;
+import dev.akkad.raft.RaftLog;
 import dev.akkad.sim.network.Network;
 import dev.akkad.sim.options.Setting;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Tells a trace what the player needs: Raft's messages, cut links, and each member's role, log and election timer. */
+/** Tells a trace what the player needs: messages, cut links, votes, and each member's role, log, disk and timer. */
 final class RaftTrace implements Network.Observer {
+    private static final int TERMS_MAX = 12;
+
     private final World world;
     private final Map<String, Map<String, Object>> states = new HashMap<>();
+    private final Map<String, Map<String, Object>> disks = new HashMap<>();
     private final Map<String, Long> electionsDue = new HashMap<>();
 
     RaftTrace(World world) {
@@ -35,7 +41,36 @@ final class RaftTrace implements Network.Observer {
         if (!state.equals(states.put(member.name(), state))) {
             world.show("state", member.name(), state);
         }
+        showDisk(member);
         showTimer(member, hosted.node().meters().raft().electionDueNanos.get());
+    }
+
+    /** The log that the checks know from the member's writes, and not what the member believes to have written. */
+    void showDisk(SimMember member) {
+        Map<String, Object> disk = world.consensus()
+                .journaledLog(member.id())
+                .filter(log -> member.isObserved())
+                .map(log -> Map.<String, Object>of("last", log.lastIndex(), "starts", termStarts(log)))
+                .orElse(Map.of());
+        if (!disk.equals(disks.put(member.name(), disk))) {
+            world.show("disk", member.name(), disk);
+        }
+    }
+
+    /** For each of the log's last terms, the newest first: its first index, and the term. */
+    private static List<List<Long>> termStarts(RaftLog log) {
+        List<List<Long>> starts = new ArrayList<>();
+        long index = log.lastIndex();
+        while (index > log.baseIndex() && starts.size() < TERMS_MAX) {
+            long term = log.term(index);
+            index = Math.max(log.baseIndex(), log.lastIndexNotAfterTerm(index, term - 1));
+            starts.add(List.of(index + 1, term));
+        }
+        return starts;
+    }
+
+    void voted(String voter, String candidate, long term, boolean isOnDisk) {
+        world.show("vote", voter, Map.of("to", candidate, "term", term, "durable", isOnDisk));
     }
 
     /** A timer that has moved by less than a tick has only been read late. */

@@ -1,7 +1,9 @@
 package dev.akkad.sim.world;
 
+import dev.akkad.base.EnumNames;
 import dev.akkad.check.Action;
 import dev.akkad.check.History;
+import dev.akkad.check.Prose;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.sim.workload.Question;
@@ -24,7 +26,7 @@ public final class ServiceCheck {
     private record Owed(SimMember member, Duty duty) {
         @Override
         public String toString() {
-            return member.name() + " " + duty;
+            return "a " + EnumNames.of(duty) + " at " + member.name();
         }
     }
 
@@ -56,7 +58,7 @@ public final class ServiceCheck {
 
     /** The requests that are still unanswered. */
     public String unanswered() {
-        return owed.toString();
+        return Prose.list(owed);
     }
 
     private void ask(Owed question) {

@@ -2,6 +2,7 @@ package dev.akkad.sim.world;
 
 import akka.actor.typed.ActorSystem;
 import dev.akkad.base.Bytes;
+import dev.akkad.base.EnumNames;
 import dev.akkad.machine.storage.MachineStore;
 import dev.akkad.machine.storage.MetaRecords;
 import dev.akkad.member.ExitReason;
@@ -219,7 +220,7 @@ public final class SimMember {
         return pilot != null && pilot.volume().isOfOtherFounding;
     }
 
-    private boolean isObserved() {
+    boolean isObserved() {
         return world.observesDisks() && !isOfOtherFounding();
     }
 
@@ -439,7 +440,7 @@ public final class SimMember {
             broken = struck.number();
             world.later(BROKEN_NANOS_MAX, () -> {
                 if (isPresent(struck) && !struck.host().isPaused()) {
-                    world.findings().add(Findings.Kind.SAFETY, name + " keeps running after an Error in " + actor);
+                    unsafe("keeps running although its actor " + actor + " threw an Error");
                 }
             });
         }
@@ -454,7 +455,7 @@ public final class SimMember {
         world.tally().count("ended by itself: " + why);
         lastExit = reason;
         if (!isJustified(why)) {
-            world.findings().add(Findings.Kind.SAFETY, name + " exited unexpectedly, " + why + ": " + reason);
+            unsafe("exited for a reason (%s) that no fault explains. It says: %s".formatted(EnumNames.of(why), reason));
         }
         endProcess();
         if (pilot != null) {
@@ -540,6 +541,10 @@ public final class SimMember {
         }
     }
 
+    private void unsafe(String what) {
+        world.findings().add(Findings.Kind.SAFETY, name + " " + what);
+    }
+
     /** Forwards the disk's events to the checks. */
     private final class DiskObserver implements DiskListener {
         @Override
@@ -548,6 +553,7 @@ public final class SimMember {
             world.tally().count("journal writes");
             if (isObserved()) {
                 world.consensus().journaled(id, records);
+                world.journaled(SimMember.this);
             }
             if (pilot != null) {
                 pilot.journaled();

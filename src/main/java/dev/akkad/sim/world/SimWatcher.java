@@ -149,7 +149,7 @@ public final class SimWatcher {
                     world.findings()
                             .add(
                                     Findings.Kind.SAFETY,
-                                    "%s on %s at %d was cancelled as compacted to %d; requested compaction: %d"
+                                    "%s on %s was cancelled at %d as compacted to %d, but only %d was asked for"
                                             .formatted(name, member.name(), next, gone, world.compactionAsked()));
                 }
                 next = gone;
@@ -158,7 +158,7 @@ public final class SimWatcher {
                 world.findings()
                         .add(
                                 Findings.Kind.SAFETY,
-                                "%s on %s was cancelled at %d: %s"
+                                "%s on %s was cancelled at revision %d without a cause. The member says: %s"
                                         .formatted(name, member.name(), next, response.cancelReason()));
             }
             reconnect();
@@ -173,7 +173,12 @@ public final class SimWatcher {
 
         private WatchRecord record() {
             return new WatchRecord(
-                    "%s/%d on %s".formatted(name, number, member.name()), from, to, start, previous, deliveries);
+                    "watch %d of %s on %s".formatted(number, name, member.name()),
+                    from,
+                    to,
+                    start,
+                    previous,
+                    deliveries);
         }
     }
 

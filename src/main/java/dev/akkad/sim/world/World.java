@@ -92,6 +92,9 @@ public final class World implements AutoCloseable {
         this.revisions = new RevisionHistory(findings, loop::nowNanos);
         this.bounds = new Bounds(options, findings);
         this.consensus = new RaftInvariants(findings, tally, bounds);
+        if (raftTrace != null) {
+            consensus.whenVoted(raftTrace::voted);
+        }
         this.history = new History(() -> {
             moments.add(loop.nowNanos());
             return moments.size();
@@ -134,6 +137,13 @@ public final class World implements AutoCloseable {
                 }
                 return;
             }
+        }
+    }
+
+    /** At once, because the member may crash before its step ends. */
+    void journaled(SimMember member) {
+        if (raftTrace != null) {
+            raftTrace.showDisk(member);
         }
     }
 
@@ -276,9 +286,9 @@ public final class World implements AutoCloseable {
         return disturbances;
     }
 
-    /** The status of every member, for the text of a finding. */
+    /** A line for each member, each after a line break, for the end of a finding. */
     public String states() {
-        return members.stream().map(this::state).collect(Collectors.joining("; "));
+        return members.stream().map(member -> "\n" + state(member)).collect(Collectors.joining());
     }
 
     private String state(SimMember member) {
@@ -302,7 +312,7 @@ public final class World implements AutoCloseable {
                                 .collect(Collectors.joining()));
     }
 
-    String nameOf(long id) {
+    public String nameOf(long id) {
         return members.stream()
                 .filter(member -> member.id() == id)
                 .map(SimMember::name)
