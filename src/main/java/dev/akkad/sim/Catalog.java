@@ -20,11 +20,21 @@ public final class Catalog {
 
     private Catalog() {}
 
-    public static List<Entry> entries() throws IOException {
+    /** @param kind such as {@code mutant} */
+    public static String description(String kind, String name) throws IOException {
+        return descriptions().getProperty(kind + "." + name, "");
+    }
+
+    private static Properties descriptions() throws IOException {
         Properties texts = new Properties();
         try (InputStream in = MutantLoader.runner().getClass().getResourceAsStream("/descriptions.properties")) {
             texts.load(new InputStreamReader(Objects.requireNonNull(in, "mutants.jar has no descriptions"), UTF_8));
         }
+        return texts;
+    }
+
+    public static List<Entry> entries() throws IOException {
+        Properties texts = descriptions();
         List<Entry> entries = new ArrayList<>();
         BiConsumer<String, String> add =
                 (kind, name) -> entries.add(new Entry(kind, name, texts.getProperty(kind + "." + name, "")));

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -19,16 +20,21 @@ public final class Explanation {
 
     private Explanation() {}
 
-    /** Gives the lines to {@code out}, and then writes the picture. */
-    public static void of(Report failed, @Nullable Mutant mutant, Path picture, Consumer<String> out)
+    /**
+     * Gives the lines to {@code out}, and then writes the picture.
+     *
+     * @param about see {@link TraceFile}
+     */
+    public static void of(
+            Report failed, @Nullable Mutant mutant, Map<String, String> about, Path picture, Consumer<String> out)
             throws IOException {
         Path events = Files.createTempFile("akkad-trace", ".jsonl");
         try {
-            try (TraceFile trace = new TraceFile(Files.newBufferedWriter(events), failed.options())) {
+            try (TraceFile trace = new TraceFile(Files.newBufferedWriter(events), failed.options(), about)) {
                 ClusterStory story = new ClusterStory(trace);
                 Simulation.run(failed.options(), story, mutant);
-                out.accept(meaning(failed.findings().get(0).kind()));
-                story.failure().ifPresent(place -> tell(story, place, out));
+                out.accept(failed.findings().get(0).kind().meaning());
+                story.failure().ifPresent(place -> tell(story, place, failed.virtualNanos(), out));
             }
             Files.createDirectories(picture.toAbsolutePath().getParent());
             Picture.write(events, picture);
@@ -37,25 +43,18 @@ public final class Explanation {
         }
     }
 
-    private static String meaning(Findings.Kind kind) {
-        return switch (kind) {
-            case SAFETY -> "The cluster broke a guarantee that must hold under any fault.";
-            case LIVENESS -> "No answer was wrong, but the cluster did not make the progress that it must.";
-            case NOT_COVERED -> "Too little happened in this run to have tested anything.";
-            case INTERNAL -> "The simulation itself is broken, so this run says nothing about the cluster.";
-        };
-    }
-
-    private static void tell(ClusterStory story, Findings.Place failure, Consumer<String> out) {
+    /** The picture gets the same incidents as the terminal. */
+    private static void tell(ClusterStory story, Findings.Place failure, long endNanos, Consumer<String> out) {
         List<ClusterStory.Incident> before = story.incidents().stream()
                 .filter(each -> each.nanos() <= failure.nanos())
                 .toList();
         out.accept("The first finding is from " + seconds(failure.nanos())
                 + "."
                 + (before.isEmpty() ? "" : " Before it:"));
-        before.stream()
-                .skip(Math.max(0, before.size() - INCIDENTS_SHOWN))
-                .forEach(each -> out.accept("  " + seconds(each.nanos()) + "  " + each.text()));
+        before.stream().skip(Math.max(0, before.size() - INCIDENTS_SHOWN)).forEach(each -> {
+            out.accept("  " + seconds(each.nanos()) + "  " + each.text());
+            story.show(endNanos, "clue", "", Map.of("text", each.text(), "from", each.nanos()));
+        });
     }
 
     private static String seconds(long nanos) {

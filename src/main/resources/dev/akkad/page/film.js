@@ -3,11 +3,26 @@
 import { momentOf } from './moment.js';
 
 /**
- * @typedef {{at: number, role: string, term: number, commit: number, last: number, terms: number[]}} State
+ * @typedef {{last: number, starts: number[][]}} Disk a log on disk; each of its terms as [first index, term], newest first
+ * @typedef {object} State
+ * @property {number} at
+ * @property {string} role
+ * @property {boolean} [isKnown] whether more than its role is known
+ * @property {number} term
+ * @property {number} commit
+ * @property {number} last
+ * @property {number[]} terms of its last entries
+ * @property {Disk} [disk] only a trace has it
+ */
+
+/**
  * @typedef {State & {name: string}} NamedState
  * @typedef {{at: number, arrives: number, from: string, to: string, kind: string, isLost?: boolean}} Message
  * @typedef {{at: number, until: number, timeout: number}} Timer an election timer, as it was set
  * @typedef {{at: number, from: number, until: number, who: string, text: string, tone: string}} Step
+ * @typedef {{at: number, who: string, to: string, term: number, durable: boolean}} Vote
+ * @typedef {{at: number, who: string, text: string, kind?: string, meaning?: string, term?: number, entry?: number}} Failure
+ * @typedef {Partial<Record<'seed' | 'again' | 'test' | 'scenario' | 'purpose' | 'mutant' | 'bug', string>>} About
  * @typedef {object} Film
  * @property {number} begin
  * @property {number} end
@@ -17,13 +32,17 @@ import { momentOf } from './moment.js';
  * @property {{at: number, text: string}[]} notes the captions
  * @property {Map<string, Timer[]>} timers
  * @property {Step[]} steps what the timeline shows
- * @property {{at: number, who: string, text: string}} [failure]
- * @property {number} [seed]
+ * @property {Vote[]} votes
+ * @property {Failure[]} failures the earliest first
+ * @property {Step[]} clues the few steps that the report gives for the first failure
+ * @property {About} about what was run, from the first line of a trace
  */
 
 /** @returns {Film} */
-export const empty = () =>
-  ({ begin: 0, end: 0, states: new Map(), timers: new Map(), messages: [], cuts: [], notes: [], steps: [] });
+export const empty = () => ({
+  begin: 0, end: 0, states: new Map(), timers: new Map(), messages: [], cuts: [], notes: [], steps: [], votes: [],
+  failures: [], clues: [], about: {},
+});
 const BLANK = { role: '', term: 0, commit: 0, last: 0, terms: [] };
 const MEMBERS_MAX = 16;
 
@@ -51,7 +70,7 @@ export const membersAt = (film, time) => [...film.states].flatMap(([name, states
 export function change(film, name, at, state) {
   if (!film.states.has(name) && film.states.size < MEMBERS_MAX) film.states.set(name, []);
   const states = film.states.get(name);
-  states?.push({ ...BLANK, ...states.at(-1), ...state, at });
+  states?.push({ ...BLANK, ...states.at(-1), ...('term' in state && { isKnown: true }), ...state, at });
 }
 
 /** @template T @param {Map<string, T[]>} lists @param {string} name @param {T} item */

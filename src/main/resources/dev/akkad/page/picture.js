@@ -9,9 +9,11 @@ const packed = atob(document.getElementById('trace')?.textContent ?? '');
 const bytes = new Blob([new Uint8Array(packed.length).map((_, i) => packed.charCodeAt(i))]);
 const film = ofTrace(await new Response(bytes.stream().pipeThrough(new DecompressionStream('gzip'))).text());
 
-document.title = `Seed ${film.seed} · akkad`;
+const { test, scenario = 'A simulated run', seed } = film.about;
+const title = `${test ?? scenario}, seed ${seed}`;
+document.title = `${title} · akkad`;
 addEventListener('keydown', onKey);
 render(html`<main>
-  <header class="brand"><${Icon} name="akkad" /><h1>Seed ${film.seed}</h1></header>
+  <header class="brand"><${Icon} name="akkad" /><h1>${title}</h1></header>
   <${Player} film=${film} />
 </main>`, document.getElementById('app'));

@@ -1,13 +1,14 @@
 // Plays a film, in the console and in the file of a failure.
 /** @import { Film } from './film.js' */
 import { html, useEffect, useMemo, useRef, useState } from './preact.js';
+import { Failure } from './failure.js';
 import { latest, membersAt } from './film.js';
-import { Icon } from './icons.js';
 import { Lane, Slider, tint } from './lanes.js';
 import { Logs } from './logs.js';
 import { Legend, Ring } from './ring.js';
 import { clock, visible } from './text.js';
 import { rolesOf, Steps, Timeline } from './timeline.js';
+import { Votes } from './votes.js';
 
 const SLOWER = [1, 3, 10, 100, 1000];
 /** The live film is played a second late, so that its dots know where they go. */
@@ -38,18 +39,9 @@ function leaderships(film) {
     .sort((one, other) => one.from - other.from);
 }
 
-/** @param {{text: string, when: string, onShow: () => void}} props */
-const Failure = ({ text, when, onShow }) => html`<section class="verdict failure failing" aria-labelledby="failure">
-  <div class="summary">
-    <h2 id="failure"><${Icon} name="failing" />Failed at ${when}</h2>
-    <button onClick=${onShow}>Go to the failure</button>
-  </div>
-  <pre>${visible(text, '\n')}</pre>
-</section>`;
-
 /** @param {{film: Film, isLive?: boolean, from?: number, onSeek?: (pausedAt?: number) => void}} props */
 export function Player({ film, isLive, from, onSeek }) {
-  const { failure } = film;
+  const failure = film.failures.at(0);
   const present = isLive ? film.end - LIVE_DELAY_MILLIS : film.begin;
   const [moment, setMoment] = useState(from || failure?.at || present);
   const [isPlaying, setPlaying] = useState(!from && !failure && (isLive || !wantsStillness()));
@@ -82,7 +74,7 @@ export function Player({ film, isLive, from, onSeek }) {
   const next = () => pause(film.notes.find(({ at }) => at > time)?.at ?? film.end);
   const view = { film, time, format, onMove: pause };
   return html`
-    ${failure && html`<${Failure} text=${failure.text} when=${format(failure.at)} onShow=${() => pause(failure.at)} />`}
+    ${failure && html`<${Failure} ...${view} />`}
     <section class="player" aria-label="Player">
       <div class="controls">
         <button class="primary" data-key=" " onClick=${isPlaying ? () => pause(time) : play}>
@@ -109,6 +101,7 @@ export function Player({ film, isLive, from, onSeek }) {
         <h2 id="messages">Messages ${isLive && html`<small>sampled: one dot for each second</small>`}</h2>
         <${Ring} film=${film} members=${members} time=${time} />
         <${Legend} hasTimers=${!isLive} />
+        <${Votes} film=${film} time=${time} />
       </section>
       <section aria-labelledby="logs"><h2 id="logs">Logs</h2><${Logs} members=${members} /></section>
     </div>`;

@@ -41,7 +41,7 @@ function lanesOf(film) {
     if (!isShownByRole) append(tone ? notable : plain, who, { from, to: until, tone, label: text });
   }
   const others = [...plain.keys(), ...notable.keys()].sort(new Intl.Collator('en', { numeric: true }).compare);
-  const failing = film.failure ? [film.failure.who || FAILURE] : [];
+  const failing = film.failures.slice(0, 1).map(({ who }) => who || FAILURE);
   return [...new Set([...failing, FAULTS, ...film.states.keys(), ...others])]
     .filter((name) => plain.has(name) || notable.has(name))
     .map((name) => ({ name, plain: plain.get(name) ?? [], notable: notable.get(name) ?? [] }));
@@ -71,7 +71,7 @@ function packed(marks) {
 }
 
 /** As much as led to the failure and can still be told apart. @param {Film} film */
-function firstSpan({ failure, steps, begin, end }) {
+function firstSpan({ failures: [failure], steps, begin, end }) {
   const first = failure && steps[upTo(steps, failure.at) - STEPS_BEFORE_FAILURE];
   return failure ? 1.25 * (failure.at - (first?.at ?? begin)) : end - begin;
 }

@@ -1,7 +1,9 @@
 // Reads a trace of the simulation. docs/develop/simulation.md has its schema.
-/** @import { Film, Message } from './film.js' */
-/** @import { TraceEvent } from './model.js' */
+/** @import { Disk, Film, Message, Vote } from './film.js' */
+/** @import { TraceEvent as Common } from './model.js' */
 import { append, change, empty } from './film.js';
+
+/** @typedef {Common & Disk & Vote} TraceEvent each kind has only some of these fields */
 
 const NANOS = 1e6;
 export const [FAULTS, LEASES, FAILURE] = ['Faults', 'Leases', 'Failure'];
@@ -18,6 +20,12 @@ const TONES = new Map(Object.entries({
   'lost-answer': 'warning', 'failed-renewal': 'warning', kill: 'warning', 'cut-off': 'warning', pause: 'warning',
 }));
 
+/** Of a member that is down, only the disk is left. @param {Film} film @param {TraceEvent} crash */
+function readCrash(film, { at, who }) {
+  const disk = film.states.get(who)?.at(-1)?.disk;
+  change(film, who, at, { role: 'down', ...(disk && { last: disk.last, terms: [] }) });
+}
+
 /** @param {Film} film @param {TraceEvent[]} events */
 function readRaft(film, events) {
   /** @type {Map<number, Message>} */
@@ -25,7 +33,9 @@ function readRaft(film, events) {
   for (const event of events) {
     const { at, what, who, to, packet } = event;
     if (what === 'state') change(film, who, at, event);
-    if (what === 'crash') change(film, who, at, { role: 'down' });
+    if (what === 'disk') change(film, who, at, { disk: event.starts && event });
+    if (what === 'vote') film.votes.push(event);
+    if (what === 'crash') readCrash(film, event);
     if (what === 'start') change(film, who, at, { role: 'starting' });
     if (what === 'timer') append(film.timers, who, { at, until: event.until, timeout: event.timeout / NANOS });
     if (what === 'send') {
@@ -72,13 +82,15 @@ function readCalls({ steps, end }, events) {
 }
 
 /** Faults, leases, failures and a world's story. @type {typeof readRaft} */
-function readStory({ steps, notes }, events) {
+function readStory({ steps, notes, clues }, events) {
   // The story repeats the events of kind `process`, with what only hindsight shows.
   const ofProcess = events.some(({ what }) => what === 'story') ? 'story' : 'process';
   for (const { what, who, text, from, until, kind, site, moment } of events) {
     /** @param {string} lane @param {string} said @param {string} tone */
     const add = (lane, said, tone) => steps.push({ at: moment, from, until, who: lane, text: said, tone });
-    if (what === ofProcess) add(who, site ? `${text}  [${site}]` : text, TONES.get(kind) ?? '');
+    const line = { at: moment, from, until, who, text: site ? `${text}  [${site}]` : text, tone: TONES.get(kind) ?? '' };
+    if (what === ofProcess) steps.push(line);
+    if (what === 'clue') clues.push(line);
     if (what === 'lease') add(who || LEASES, text, 'good');
     if (what === 'call') add(who, text, '');
     if (what === 'effect' || what === 'loss') add(FAULTS, text, 'warning');
@@ -113,12 +125,15 @@ function parse(line) {
  */
 export function ofTrace(text, isStory) {
   const [first, ...lines] = text.split('\n').filter((line) => line.trim());
-  const { schema, seed } = JSON.parse(first);
+  const { schema, ...header } = JSON.parse(first);
   const events = lines.map(parse);
   const end = events.at(-1)?.at ?? NaN;
   if (schema !== 1 || !Number.isFinite(end)) throw new Error('not a trace');
-  const failure = events.find(({ what }) => what === 'failure');
-  const film = { ...empty(), end, seed, failure: failure && { ...failure, at: failure.from } };
+  // The checks at the end of a run write their failures last, although these may have happened first.
+  const failures = events.filter(({ what }) => what === 'failure').map((event) => ({ ...event, at: event.from }))
+    .sort((one, other) => one.at - other.at);
+  const about = Object.fromEntries(Object.entries(header).map(([name, value]) => [name, String(value)]));
+  const film = { ...empty(), end, about, failures };
   readRaft(film, events);
   if (isStory) {
     const notes = events.filter(({ what }) => what === 'note');

@@ -2,6 +2,8 @@ package dev.akkad.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.akkad.Group;
 import dev.akkad.Quiet;
 import dev.akkad.Slow;
@@ -12,7 +14,10 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -71,28 +76,75 @@ final class SimProgramTest {
                         "'s read of k",
                         "Before it:");
         assertThat(temp.resolve("akkad-sim-stale-read-read-local-1.html")).isNotEmptyFile();
-        assertReplays("again");
+        assertRepeats(out.toString());
     }
 
     @Test
     @Group.Simulation
-    void theSmallestRunFailsToo() {
+    void theSmallestRunFailsTooAndEachCommandRepeatsItsRun() {
         assertThat(run("--scenario", "stale-read", "--seed", "1", "--set", "seconds=3", "--mutant", "read-local"))
                 .isEqualTo(1);
+        String first = out.toString();
 
-        assertReplays("smallest");
+        assertRepeats(first);
+        String smallest = follow(first, "smallest");
+        assertThat(after("again: ", smallest))
+                .isEqualTo(after("smallest: ", first))
+                .isNotEqualTo(after("again: ", first));
+        assertThat(after("SAFETY: ", smallest)).contains("is stale");
+        assertRepeats(smallest);
     }
 
-    private void assertReplays(String label) {
-        String arguments = out.toString()
-                .split(label + ": akkad sim ", 2)[1]
-                .lines()
-                .findFirst()
-                .orElseThrow();
-        out.getBuffer().setLength(0);
+    private static String after(String label, String report) {
+        assertThat(report).contains(label);
+        return report.split(label, 2)[1].lines().findFirst().orElseThrow();
+    }
 
-        assertThat(run((arguments + " --no-shrink").split(" "))).isEqualTo(1);
-        assertThat(out.toString()).contains("SAFETY");
+    /** Runs the command that the report has after this label, and returns its report. */
+    private String follow(String report, String label) {
+        out.getBuffer().setLength(0);
+        assertThat(run((after(label + ": akkad sim ", report) + " --no-shrink").split(" ")))
+                .isEqualTo(1);
+        return out.toString();
+    }
+
+    private void assertRepeats(String report) {
+        assertThat(follow(report, "again")).contains(after(": digest ", report), after("SAFETY: ", report));
+    }
+
+    @Test
+    @Group.Simulation
+    void theFirstFindingIsTheEarliestAndNotTheFirstThatWasNoticed() throws IOException {
+        Path trace = temp.resolve("trace");
+        run(("--seed 1 --scenario etcd-15247 --mutant lease-ended-by-deposed --no-shrink --trace " + trace).split(" "));
+
+        List<JsonNode> failures = new ArrayList<>();
+        for (String line : Files.readAllLines(trace)) {
+            if (line.contains("\"what\":\"failure\"")) {
+                failures.add(new ObjectMapper().readTree(line));
+            }
+        }
+        JsonNode earliest = Collections.min(
+                failures, Comparator.comparingLong(each -> each.path("from").asLong()));
+        assertThat(earliest).isNotEqualTo(failures.get(0));
+        assertThat(after("SAFETY: ", out.toString()))
+                .isEqualTo(earliest.path("text").asText());
+        assertThat(after("The first finding is from ", out.toString()))
+                .startsWith(String.format(
+                        Locale.ROOT, "%.3f s", earliest.path("from").asLong() / 1e9));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"run.html", "run.html/pictures"})
+    void aFileIsRefusedAsThePicturesDirectoryBeforeAnyRun(String name) throws IOException {
+        Path file = Files.createFile(temp.resolve("run.html"));
+        List<String> line = List.of("--seed", "2", "--set", "seconds=1", "--pictures=" + temp.resolve(name));
+
+        assertThat(SimProgram.PROGRAM.run(line, new PrintWriter(out, true), new PrintWriter(err, true)))
+                .isEqualTo(SimProgram.USAGE);
+
+        assertThat(err.toString()).contains("expected: a directory, but " + file + " is a file");
+        assertThat(out.toString()).isEmpty();
     }
 
     @Test

@@ -22,6 +22,7 @@ import java.io.StringWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -65,7 +66,7 @@ enum Story {
                 .with(Setting.LINK_MEAN_MICROS, 2000);
         Chance.seedThisThread(options.seed());
         StringWriter text = new StringWriter();
-        try (World world = new World(options, new TraceFile(text, options))) {
+        try (World world = new World(options, new TraceFile(text, options, Map.of()))) {
             Stage.play(world, stage -> {
                 steps.accept(stage);
                 stage.pass(MOMENT);

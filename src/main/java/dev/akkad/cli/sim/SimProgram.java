@@ -5,6 +5,7 @@ import ch.qos.logback.classic.LoggerContext;
 import dev.akkad.base.Checks;
 import dev.akkad.base.EnumNames;
 import dev.akkad.cli.Subprogram;
+import dev.akkad.input.FileText;
 import dev.akkad.input.GoParse;
 import dev.akkad.sim.Catalog;
 import dev.akkad.sim.Explanation;
@@ -154,6 +155,9 @@ public final class SimProgram {
             SimFlags.overruled(overrides(), faults(only), faults(without), options(0))
                     .forEach(this::warn);
         }
+        if (mode.obeys("pictures")) {
+            requirePlaceForPictures();
+        }
         return switch (mode) {
             case LIST -> list();
             case MUTANTS -> mutants();
@@ -170,6 +174,17 @@ public final class SimProgram {
                 .filter(mode -> givenFlags.contains(EnumNames.of(mode)))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("--seed, --seeds, --scenario or --mutants is needed"));
+    }
+
+    /** Before any run, because a sweep may take hours to find its first failure. */
+    private void requirePlaceForPictures() {
+        for (Path path = pictures; path != null; path = path.getParent()) {
+            Checks.require(
+                    !Files.exists(path) || Files.isDirectory(path),
+                    "--pictures %s (expected: a directory, but %s is a file)",
+                    pictures,
+                    path);
+        }
     }
 
     private void warn(String text) {
@@ -244,9 +259,23 @@ public final class SimProgram {
     }
 
     private Report traced(Options options, Path file) throws IOException {
-        try (TraceFile lines = new TraceFile(Files.newBufferedWriter(file), options)) {
+        try (TraceFile lines = new TraceFile(Files.newBufferedWriter(file), options, about(options))) {
             return Simulation.run(options, lines, mutant());
         }
+    }
+
+    /** What a trace and its picture say of their run. */
+    private Map<String, String> about(Options options) throws IOException {
+        Map<String, String> about = new TreeMap<>(Map.of("again", command(options)));
+        if (scenario != null) {
+            about.put("scenario", scenario);
+            about.put("purpose", Catalog.description("scenario", scenario));
+        }
+        if (mutant != null) {
+            about.put("mutant", mutant);
+            about.put("bug", Catalog.description("mutant", mutant));
+        }
+        return about;
     }
 
     private void show(Report report) {
@@ -263,8 +292,11 @@ public final class SimProgram {
 
     private void printFindings(Report report) {
         report.findings().stream().limit(FINDINGS_SHOWN).forEach(finding -> out.println("  " + finding));
+        if (report.findings().size() > FINDINGS_SHOWN) {
+            out.println("  and " + (report.findings().size() - FINDINGS_SHOWN) + " more");
+        }
         if (!report.findings().isEmpty()) {
-            out.println("  again: akkad sim " + commandLine(report.options()));
+            out.println("  again: " + command(report.options()));
         }
         out.flush();
     }
@@ -283,10 +315,11 @@ public final class SimProgram {
                 .collect(Collectors.joining("-", "", ".html"));
         Path picture = pictures.resolve(name).toAbsolutePath().normalize();
         try {
-            Explanation.of(report, mutant(), picture, line -> out.println("  " + line));
+            Explanation.of(report, mutant(), about(report.options()), picture, line -> out.println("  " + line));
             out.println("  picture: " + picture.toUri());
         } catch (IOException | UncheckedIOException e) {
-            warn("cannot write the picture, which needs java.io.tmpdir and the directory of --pictures: " + e);
+            warn("cannot write the picture, which needs java.io.tmpdir and the directory of --pictures: "
+                    + FileText.of(e));
         }
         out.flush();
     }
@@ -299,12 +332,12 @@ public final class SimProgram {
         Options smallest =
                 Shrinker.shrink(report.options(), report.findings().get(0).kind(), mutant());
         Ticker.stop();
-        out.println("  smallest: akkad sim " + commandLine(smallest));
+        out.println("  smallest: " + command(smallest));
         out.flush();
     }
 
-    private String commandLine(Options options) {
-        return "--seed " + options.seed() + (scenario == null ? "" : " --scenario " + scenario)
+    private String command(Options options) {
+        return "akkad sim --seed " + options.seed() + (scenario == null ? "" : " --scenario " + scenario)
                 + options.flagsBeyond(base(options.seed())) + (mutant == null ? "" : " --mutant " + mutant);
     }
 

@@ -28,6 +28,16 @@ record Failure(String kind, String text, @Nullable Throwable cause) {
                 .anyMatch(type -> type.getName().equals("org.opentest4j.TestAbortedException"));
     }
 
+    /** Stands above the text in the picture. */
+    String meaning() {
+        if (cause != null) {
+            return cause instanceof AssertionError
+                    ? "An assertion of the test failed in this simulated world."
+                    : "The test's code threw an exception in this simulated world.";
+        }
+        return kind.equals(OURS) ? "The simulated cluster is at fault." : "The test failed in this simulated world.";
+    }
+
     boolean skips() {
         return kind.equals(DISABLED) || kind.equals(SKIPPED);
     }

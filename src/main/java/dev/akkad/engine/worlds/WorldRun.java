@@ -122,7 +122,10 @@ final class WorldRun implements Scheduler.Listener, AutoCloseable {
                 .forEach(line -> cluster.show("story", line.process(), line.fields()));
         cluster.showLeases(key -> story.leasedKeys().holder(KeyValues.proto(key)));
         if (failure != null && !failure.skips()) {
-            cluster.show("failure", "", Map.of("text", failure.text(), "from", failedAtNanos));
+            cluster.show(
+                    "failure", "", Map.of("text", failure.text(), "from", failedAtNanos, "meaning", failure.meaning()));
+            Excerpt.of(lines, failure.text())
+                    .forEach(line -> cluster.show("clue", line.isOfCluster() ? "" : line.process(), line.fields()));
         }
     }
 

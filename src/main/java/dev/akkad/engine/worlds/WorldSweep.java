@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.akkad.embed.internal.WorldEngine;
 import dev.akkad.engine.rewrite.ClassFiles;
 import dev.akkad.engine.rewrite.WorldLoaders;
+import dev.akkad.input.FileText;
 import dev.akkad.sim.Shrinker;
 import dev.akkad.sim.loop.Digest;
 import dev.akkad.sim.options.Options;
@@ -210,7 +211,7 @@ final class WorldSweep implements WorldEngine.Sweep {
             Picture.write(trace, picture);
             return picture.toUri().toString();
         } catch (IOException e) {
-            return "cannot be written: " + e;
+            return "cannot be written: " + FileText.of(e);
         }
     }
 
@@ -238,7 +239,8 @@ final class WorldSweep implements WorldEngine.Sweep {
     private WorldRun.Outcome runTraced(Options options, Path file) throws InterruptedException {
         try {
             Files.createDirectories(file.getParent());
-            try (TraceFile trace = new TraceFile(Files.newBufferedWriter(file), options)) {
+            Map<String, String> about = Map.of("test", plan.name(), "again", WorldOptions.annotation(options));
+            try (TraceFile trace = new TraceFile(Files.newBufferedWriter(file), options, about)) {
                 return run(options, trace, true);
             }
         } catch (IOException e) {

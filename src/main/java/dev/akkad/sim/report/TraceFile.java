@@ -6,6 +6,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -18,10 +19,12 @@ public final class TraceFile implements Trace, Closeable {
 
     private final Writer out;
 
-    public TraceFile(Writer out, Options options) {
+    /** @param about further fields of the first line, which say what was run and how to repeat it */
+    public TraceFile(Writer out, Options options, Map<String, String> about) {
         this.out = out;
-        line("{\"schema\":%s,\"seed\":%s,\"options\":%s}"
-                .formatted(SCHEMA, options.seed(), JsonStrings.quote(options.describe())));
+        line(
+                "{\"schema\":" + SCHEMA + ",\"seed\":" + options.seed() + ",\"options\":" + json(options.describe()),
+                about);
     }
 
     @Override
@@ -36,13 +39,11 @@ public final class TraceFile implements Trace, Closeable {
 
     @Override
     public void show(long nanos, String what, String who, Map<String, Object> fields) {
-        Map<String, Object> further = new TreeMap<>(fields);
+        Map<String, Object> further = new HashMap<>(fields);
         Object text = Objects.requireNonNullElse(further.remove("text"), "");
-        StringBuilder json = new StringBuilder(
-                "{\"at\":" + nanos + ",\"what\":" + json(what) + ",\"who\":" + json(who) + ",\"text\":" + json(text));
-        further.forEach(
-                (name, value) -> json.append(",\"").append(name).append("\":").append(json(value)));
-        line(json.append('}').toString());
+        line(
+                "{\"at\":" + nanos + ",\"what\":" + json(what) + ",\"who\":" + json(who) + ",\"text\":" + json(text),
+                further);
     }
 
     /** An assertion's message may hold half a surrogate pair, which no encoder takes. */
@@ -52,10 +53,13 @@ public final class TraceFile implements Trace, Closeable {
                 : value.toString().replace(" ", "");
     }
 
-    private void line(String json) {
+    private void line(String beginning, Map<String, ?> further) {
+        StringBuilder json = new StringBuilder(beginning);
+        new TreeMap<>(further)
+                .forEach((name, value) ->
+                        json.append(",\"").append(name).append("\":").append(json(value)));
         try {
-            out.write(json);
-            out.write('\n');
+            out.append(json).append("}\n");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
