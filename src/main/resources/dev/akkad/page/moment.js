@@ -10,7 +10,7 @@ const TERMS_KEPT = 12;
 /** @param {Member} member @returns {Position} */
 function position({ name, voter, fresh, report }) {
   const { role = 'unknown', term = 0, commit = 0, last = 0, terms = [] } = report ?? {};
-  return { name, voter, role: fresh ? role : 'unknown', term, commit, last, terms };
+  return { name, voter, role: fresh ? role : 'unknown', isKnown: Boolean(report), term, commit, last, terms };
 }
 
 /**

@@ -8,11 +8,13 @@ import { visible } from './text.js';
 
 /** @typedef {{x: number, y: number}} Point */
 
-const [CENTRE, RADIUS, MEMBER, TIMER, HALO] = [210, 150, 42, 47, 56];
+const [CENTRE, RADIUS, MEMBER, TIMER, HALO] = [210, 150, 45, 50, 58];
 const TIMED_ROLES = ['follower', 'pre-candidate', 'candidate'];
 /** Of the messages sent last; a busy trace has more under way than anybody could follow. */
 const DOTS_MAX = 200;
 const NAME_LENGTH_MAX = 9;
+/** A role with more letters than this gets smaller ones. */
+const ROLE_LENGTH_MAX = 10;
 
 /** Letter, colour, name, request and response. A response has the small letter. */
 const KINDS = [
@@ -100,15 +102,16 @@ export function Ring({ film, members, time, witness, chosen, onChoose }) {
     ${witness && html`<${WitnessBox} witness=${witness} members=${placed} />`}
     ${placed.flatMap((one, i) => placed.slice(i + 1).map((other) => html`<line
       class=${isCut(one.name, other.name) ? 'cut' : ''} x1=${one.x} y1=${one.y} x2=${other.x} y2=${other.y} />`))}
-    ${placed.map(({ name, role, term, x, y }) => html`<g transform="translate(${x} ${y})">
+    ${placed.map(({ name, role, isKnown, term, x, y }) => html`<g transform="translate(${x} ${y})">
       ${name === chosen && html`<circle class="halo" r=${HALO} />`}
       ${TIMED_ROLES.includes(role) && html`<${Arc} timer=${latest(film.timers.get(name) ?? [], time)} time=${time} />`}
       <g class="member ${toneOf(role)}" data-role=${role}
           ...${onChoose && pressable(visible(name), name === chosen, () => onChoose(name))}>
         <circle r=${MEMBER} />
-        <text class="name" y="-10">${shortened(visible(name))}</text>
-        <text y="7">${role}</text>
-        <text y="22" class="muted">term ${term}</text>
+        <text class="name" y="-13">${shortened(visible(name))}</text>
+        <text y="4" class=${role.length > ROLE_LENGTH_MAX ? 'long' : ''}>${role}</text>
+        ${(isKnown ? [`term ${term}`] : ['state', 'unknown']).map((text, i) =>
+          html`<text y=${19 + 12 * i} class="muted">${text}</text>`)}
       </g>
     </g>`)}
     ${flying.map((message) =>

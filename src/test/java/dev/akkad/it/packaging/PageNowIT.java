@@ -280,4 +280,19 @@ final class PageNowIT {
                             .isEqualTo(shown));
         }
     }
+
+    @Test
+    void raftKnowsNoStateOfAMemberThatHasNeverReported() {
+        try (TestCluster cluster = start(1)) {
+            browser.open(page(0)).shows(cluster.name(0));
+            String known = """
+                    import('./film.js').then(({ membersAt, ofLive }) => {
+                      const members = [{ name: 'seen', report: { role: 'follower', term: 2 } }, { name: 'unseen' }];
+                      const film = ofLive({ now: { at: 1, self: 'seen' }, frames: [{ at: 1, members }], events: [] });
+                      return membersAt(film, 1).filter(({ isKnown }) => isKnown).map(({ name }) => name).join(' ');
+                    })""";
+
+            assertThat(browser.evaluate(known).asText()).isEqualTo("seen");
+        }
+    }
 }
