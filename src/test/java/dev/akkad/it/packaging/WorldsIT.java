@@ -7,9 +7,7 @@ import dev.akkad.Group;
 import dev.akkad.Jdks;
 import dev.akkad.Judges;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.engine.worlds.Trials;
 import dev.akkad.it.cluster.Shell;
-import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -22,7 +20,6 @@ import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,31 +33,13 @@ final class WorldsIT {
     private static final int WORLDS_OF_A_BUG = 50;
     private static final Duration LIMIT = Duration.ofMinutes(10).plusSeconds(20L * WORLDS);
     private static final Pattern FAILURE = Pattern.compile("(?m)^FAILED (\\w*): (.*(?:\\R  .*)*)");
-    private static final String TRIALS = "dev.akkad.engine.worlds.";
     private static final Pattern SUMMARY = Pattern.compile("(?m)^(\\w+): \\d+ worlds?, .* digest (\\w+)");
 
     @TempDir
     Path directory;
 
     private String trials(Path jdk, String option, String... steps) {
-        List<String> command = new ArrayList<>(List.of(
-                "env",
-                "--chdir=" + directory,
-                jdk.resolve("bin/java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UnlockExperimentalVMOptions",
-                option,
-                "-cp",
-                Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
-                        .map(entry -> Path.of(entry).toAbsolutePath().toString())
-                        .collect(Collectors.joining(File.pathSeparator, "", File.pathSeparator + directory)),
-                Trials.class.getName()));
-        Stream.of(steps).forEach(step -> command.add(step.contains("=") ? step : TRIALS + step));
-        return Shell.run(
-                        LIMIT,
-                        Map.of("AKKAD_CACHE_DIR", directory.resolve("cache").toString()),
-                        command)
-                .ok();
+        return new TrialRunner(directory, LIMIT).run(jdk, option, steps);
     }
 
     private static Map<String, String> byFirstGroup(Pattern pattern, String output) {
@@ -131,19 +110,7 @@ final class WorldsIT {
 
     @Test
     void theThreadsOfJava25Work() {
-        Shell.run(
-                        LIMIT,
-                        Map.of(),
-                        List.of(
-                                Judges.jdk25().resolve("bin/javac").toString(),
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                "-d",
-                                directory.toString(),
-                                Path.of("src/test/resources/worlds/Java25Trials.java")
-                                        .toAbsolutePath()
-                                        .toString()))
-                .ok();
+        new TrialRunner(directory, LIMIT).compile(Path.of("src/test/resources/worlds/Java25Trials.java"));
 
         passAndReplay("Java25Trials", 1);
     }
@@ -171,7 +138,7 @@ final class WorldsIT {
     }
 
     private String run(String... steps) {
-        return trials(Judges.jdk25(), "-XX:+UseSerialGC", steps);
+        return new TrialRunner(directory, LIMIT).run(steps);
     }
 
     private static List<String> failures(String output, String method) {
@@ -305,7 +272,7 @@ final class WorldsIT {
     }
 
     @Test
-    void aClientIsCutOffOnlyOnRequestAndTheReportNamesTheCause() {
+    void aClientIsCutOffOnlyOnRequestAndTheReportNamesTheCause() throws IOException {
         String output = run("CutTrials");
 
         Map<String, String> failures = byFirstGroup(FAILURE, output.replaceAll("\\R(?=Expecting)", " "));
@@ -322,6 +289,33 @@ final class WorldsIT {
         assertThat(directory.resolve(find("trace: +(.*)", ofCluster)))
                 .content()
                 .contains("\"what\":\"failure\"", "\"what\":\"lease\",\"who\":\"holder\"", "EXPIRED");
+
+        String smaller = find("smaller: +(.*)", ofCluster);
+        String repeated = new TrialRunner(directory, LIMIT).runAs(smaller, "CutTrials", "theClustersFaultsFindTheBug");
+        assertThat(repeated).contains(find("(atEnd at \\S+ \\[the lock])", ofCluster), "EXPIRED");
+        assertThat(find("again: +(.*)", repeated)).isEqualTo(smaller);
+    }
+
+    @Test
+    void aWorldsPictureNamesItsTestAndTheAnnotationThatRepeatsIt() throws IOException {
+        TrialRunner trials = new TrialRunner(directory, LIMIT);
+        String method = "aDrawnCutFindsTheBug";
+        String report = trials.run("CutTrials#" + method);
+        String assertion = find("(atEnd at \\S+ \\[the lock])", report);
+
+        try (Browser browser = new Browser()) {
+            browser.open(find("picture: +(\\S+)", report))
+                    .shows(find("(" + method + ", seed \\d+)", report), "An assertion of the test failed", assertion);
+            assertThat(browser.texts(".failure .clues").get(0)).contains("is cut off from the cluster", "EXPIRED");
+            browser.audit("picture-world");
+            List<String> story = Files.readAllLines(directory.resolve(find("all lines: (.*)", report)));
+
+            String again = trials.runAs(browser.texts(".failure .command").get(0), "CutTrials", method);
+
+            assertThat(again).contains(assertion);
+            assertThat(Files.readAllLines(directory.resolve(find("all lines: (.*)", again))))
+                    .isEqualTo(story);
+        }
     }
 
     private static String missingService(String failure) {
