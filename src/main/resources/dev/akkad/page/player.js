@@ -101,7 +101,7 @@ export function Player({ film, isLive, from, onSeek }) {
         <h2 id="messages">Messages ${isLive && html`<small>sampled: one dot for each second</small>`}</h2>
         <${Ring} film=${film} members=${members} time=${time} />
         <${Legend} hasTimers=${!isLive} />
-        <${Votes} film=${film} time=${time} />
+        <${Votes} film=${film} time=${time} term=${Math.max(0, ...members.map(({ term }) => term))} />
       </section>
       <section aria-labelledby="logs"><h2 id="logs">Logs</h2><${Logs} members=${members} /></section>
     </div>`;

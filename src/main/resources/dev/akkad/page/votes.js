@@ -4,12 +4,12 @@ import { html } from './preact.js';
 import { append, upTo } from './film.js';
 import { count, visible } from './text.js';
 
-/** @param {{film: Film, time: number, term?: number}} props without a term, it shows the newest that has a vote */
+/** @param {{film: Film, time: number, term: number}} props */
 export function Votes({ film, time, term }) {
+  if (term === 0 || film.votes.length === 0) return null;
   const past = film.votes.slice(0, upTo(film.votes, time));
-  const shown = term ?? past.reduce((newest, vote) => Math.max(newest, vote.term), 0);
   // A vote is in the trace a second time if it reaches its disk after its candidate.
-  const votes = [...new Map(past.filter((vote) => vote.term === shown)
+  const votes = [...new Map(past.filter((vote) => vote.term === term)
     .map((vote) => [`${vote.who} ${vote.to}`, vote])).values()];
   /** @type {Map<string, Vote[]>} */
   const candidates = new Map();
@@ -20,9 +20,10 @@ export function Votes({ film, time, term }) {
     const flaws = [isRepeated && 'votes again', !vote.durable && 'not on disk'].filter(Boolean).join(', ');
     return html`<span class="badge ${flaws ? 'failing' : 'good'}">${visible(vote.who)}${flaws && `: ${flaws}`}</span>`;
   };
-  return votes.length > 0 && html`<div class="votes">
-    <h3>Votes in term ${shown}</h3>
+  return html`<div class="votes">
+    <h3>Votes in term ${term}</h3>
     <ul class="rows">
+      ${votes.length === 0 && html`<li class="muted">None is on disk yet.</li>`}
       ${[...candidates].map(([name, given]) => html`<li>
         <strong>for ${visible(name)}</strong> ${given.map(badge)}
         <small>${count(given.filter(({ durable }) => durable).length, 'vote')} on disk</small>
