@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** The violations found in one run. */
@@ -51,6 +52,9 @@ public final class Findings {
     private static final int KEPT_MAX = 50;
     private static final int TEXT_MAX = 2000;
 
+    /** That of an exception which a member quotes. */
+    private static final Pattern PACKAGE = Pattern.compile("\\b(java|dev\\.akkad)(\\.[a-z]+)+\\.(?=[A-Z])");
+
     private final List<Placed> all = new ArrayList<>();
 
     private final Trace trace;
@@ -81,7 +85,7 @@ public final class Findings {
         }
         String told = (text.length() > TEXT_MAX ? text.substring(0, TEXT_MAX) + " …" : text)
                 .lines()
-                .map(Findings::sentence)
+                .map(line -> sentence(PACKAGE.matcher(line).replaceAll("")))
                 .collect(Collectors.joining("\n"));
         all.add(new Placed(new Finding(kind, told), place.nanos()));
         all.sort(Comparator.comparingLong(Placed::nanos));

@@ -31,4 +31,11 @@ final class FindingsTest {
         assertThat(findings.all().get(0))
                 .hasToString("SAFETY: No lease is granted.\n    m1 is down.\n    Was it lost?");
     }
+
+    @Test
+    void aQuotedExceptionLosesItsPackage() {
+        findings.add(SAFETY, "m1 says: " + new AssertionError("applied 7 after 8"));
+
+        assertThat(findings.all().get(0).text()).isEqualTo("m1 says: AssertionError: applied 7 after 8.");
+    }
 }
