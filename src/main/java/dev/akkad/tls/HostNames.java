@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
 import javax.naming.ldap.Rdn;
@@ -62,6 +63,15 @@ final class HostNames {
 
     /** Read from the encoding, because the JDK shows no name at all if one is odd, such as a URI without a scheme. */
     static List<String> alternatives(X509Certificate certificate, int kind) {
+        return read(certificate, kind).orElse(List.of()); // which matches no host
+    }
+
+    /** Go refuses such a certificate. Here it would pass for one without names, which no constraint or address binds. */
+    static boolean hasMalformedNames(X509Certificate certificate) {
+        return read(certificate, IP_ADDRESS).isEmpty();
+    }
+
+    private static Optional<List<String>> read(X509Certificate certificate, int kind) {
         byte[] extension = certificate.getExtensionValue(ALTERNATIVE_NAMES);
         List<String> names = new ArrayList<>();
         try {
@@ -75,9 +85,9 @@ final class HostNames {
                 }
             }
         } catch (IllegalArgumentException | UnknownHostException e) {
-            return List.of(); // matches no host
+            return Optional.empty();
         }
-        return names;
+        return Optional.of(names);
     }
 
     /** Compares bytes, because one IPv6 address has several spellings. */
@@ -95,6 +105,12 @@ final class HostNames {
             return dot > 0 && host.substring(dot).equals(pattern.substring(1));
         }
         return !pattern.isEmpty() && pattern.equals(host);
+    }
+
+    /** Whether a certificate's name is valid for any host of this domain. */
+    static boolean reaches(String certified, String domain) {
+        String below = domain.startsWith(".") ? trimmed(domain) : "." + trimmed(domain);
+        return covers(certified, domain) || trimmed(certified).endsWith(below);
     }
 
     private static String trimmed(String name) {

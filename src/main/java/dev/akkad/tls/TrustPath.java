@@ -1,6 +1,7 @@
 package dev.akkad.tls;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509CertSelector;
@@ -17,6 +18,8 @@ import java.util.stream.Stream;
 record TrustPath(List<X509Certificate> signed, X509Certificate trusted) {
     private static final String ANY_USE = "2.5.29.37.0";
     private static final String NAME_CONSTRAINTS = "2.5.29.30";
+    private static final String NOT_AUTHORIZED =
+            "x509: a root or intermediate certificate is not authorized to sign for this name";
     static final String WRONG_USE = "x509: certificate specifies an incompatible key usage";
 
     /** Why Go would reject the path for this extended key usage; empty if it would accept it. */
@@ -38,10 +41,16 @@ record TrustPath(List<X509Certificate> signed, X509Certificate trusted) {
         if (trusted.getBasicConstraints() >= 0 && signed.size() - 1 > trusted.getBasicConstraints()) {
             return Optional.of("x509: too many intermediates for path length constraint");
         }
+        if (!signed.isEmpty() && HostNames.hasMalformedNames(signed.get(0))) {
+            return Optional.of("x509: invalid subject alternative names");
+        }
         for (X509Certificate issuer : unappliedConstraints()) {
             if (!areNamesPermitted(issuer)) {
-                return Optional.of("x509: a root or intermediate certificate is not authorized to sign for this name");
+                return Optional.of(NOT_AUTHORIZED);
             }
+        }
+        if (reachesExcludedHost()) {
+            return Optional.of(NOT_AUTHORIZED);
         }
         return allows(trusted, use) ? Optional.empty() : Optional.of(WRONG_USE);
     }
@@ -60,6 +69,22 @@ record TrustPath(List<X509Certificate> signed, X509Certificate trusted) {
                         signed.stream().skip(hasReadableNames(signed.get(0)) ? signed.size() : 1), Stream.of(trusted))
                 .filter(issuer -> issuer.getExtensionValue(NAME_CONSTRAINTS) != null)
                 .toList();
+    }
+
+    /** The JDK compares names letter by letter, so a wildcard or a final dot would evade an exclusion. */
+    private boolean reachesExcludedHost() {
+        List<String> names = signed.isEmpty() ? List.of() : HostNames.alternatives(signed.get(0), HostNames.DNS_NAME);
+        return Stream.concat(signed.stream().skip(1), Stream.of(trusted))
+                .flatMap(TrustPath::excludedDomains)
+                .anyMatch(domain -> names.stream().anyMatch(name -> HostNames.reaches(name, domain)));
+    }
+
+    private static Stream<String> excludedDomains(X509Certificate issuer) {
+        return Stream.ofNullable(issuer.getExtensionValue(NAME_CONSTRAINTS))
+                .flatMap(extension -> Der.find(Der.content(extension), Der.FIELD + 1).stream())
+                .flatMap(subtrees -> Der.inside(subtrees).stream())
+                .flatMap(subtree -> Der.find(subtree, Der.PRIMITIVE_FIELD + HostNames.DNS_NAME).stream())
+                .map(name -> new String(Der.content(name), StandardCharsets.US_ASCII));
     }
 
     private static boolean hasReadableNames(X509Certificate certificate) {

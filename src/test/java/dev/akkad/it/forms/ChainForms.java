@@ -89,6 +89,7 @@ final class ChainForms {
         for (String name : List.of("etcd_1", "*.akkad.test", "akkad.test.", "127.0.0.1", "a:2379", "")) {
             leaf("the host name '" + name + "'", BOTH, client().name(DNS, name));
         }
+        leaf("an address with a mask", NEITHER, client().name(GeneralName.iPAddress, "10.0.0.0/8"));
         leaf("no subject", BOTH, named("").name(DNS, "akkad.test"));
         leaf("no subject, and a SPIFFE id", BOTH, critical(named(""), URI, "spiffe://akkad.test/client"));
         leaf("no subject and no other name", BOTH, named(""));
@@ -160,6 +161,14 @@ final class ChainForms {
         GeneralName[] odd = {new GeneralName(URI, "client"), new GeneralName(DNS, "other.test")};
         Issued.Draft hidden = named("a.akkad.test").with(Extension.subjectAlternativeName, new GeneralNames(odd));
         through("a name that is not permitted, behind an odd one", NEITHER, constrained("issuer"), hidden);
+        GeneralSubtree[] excluded = {new GeneralSubtree(new GeneralName(DNS, "kept.akkad.test"))};
+        for (String name : List.of("free.akkad.test", "kept.akkad.test", "kept.akkad.test.", "*.akkad.test")) {
+            through(
+                    name + " under an issuer that excludes kept.akkad.test",
+                    name.startsWith("free") ? BOTH : NEITHER,
+                    authority("issuer").critical(Extension.nameConstraints, new NameConstraints(null, excluded)),
+                    client().name(DNS, name));
+        }
         Issued limited = trusted(constrained("limited"));
         add("a user under a root for hosts", BOTH, client().by(limited));
         add(
