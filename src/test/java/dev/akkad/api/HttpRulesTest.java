@@ -139,6 +139,19 @@ final class HttpRulesTest {
         }
     }
 
+    /** A head counts by the length of its content, but blanks stay in Netty's buffer, and each header is an object. */
+    @Test
+    void aHeadThatHoldsMuchMoreThanItCountsIsRefused() throws IOException {
+        String blanks = " ".repeat(20_000);
+        String unfinished = "GET /version HTTP/1.1\r\n" + "a:\n".repeat(2_000);
+        for (String head :
+                List.of(VERSION.replace("GET", "GET" + blanks), VERSION.replace(": a", ": a" + blanks), unfinished)) {
+            try (RawHttp client = new RawHttp(fixture.number())) {
+                assertThat(client.send(head).head().status()).isEqualTo(431);
+            }
+        }
+    }
+
     @Test
     void aMalformedQueryIsABadRequest() {
         assertThat(fixture.get("/health?serializable=%zz").status()).isEqualTo(400);

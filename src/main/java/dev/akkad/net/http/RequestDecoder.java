@@ -16,11 +16,13 @@ import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpRequestDecoder;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.util.ByteProcessor;
 import io.netty.util.ReferenceCountUtil;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Netty's decoder of HTTP/1 requests, as lenient as Go's server: it accepts lines that end with a bare line feed, as in
@@ -36,8 +38,14 @@ public final class RequestDecoder extends HttpRequestDecoder {
     /** Some clients send an empty line after a body. More than this begins a head, so that its time-out applies. */
     private static final int STRAY_BYTES_MAX = 4;
 
-    /** A chunk's size with its extensions, or all trailers. No budget counts them, and Go accepts half as much. */
+    /**
+     * A chunk's size with its extensions, all trailers, or the blanks and line ends of a head. No budget counts them, and
+     * of the first two Go accepts half as much.
+     */
     private static final int FRAMING_BYTES_MAX = 8 << 10;
+
+    /** A header of three bytes takes a hundred on the heap. */
+    private static final int HEADERS_MAX = 250;
 
     private static final Pattern LATER_VERSION = Pattern.compile("HTTP/1\\.[2-9]");
     private static final Pattern ABSOLUTE_TARGET = Pattern.compile("[^/?:]++://(?:[^/?@]*+@)?+([^/?]++)");
@@ -52,6 +60,11 @@ public final class RequestDecoder extends HttpRequestDecoder {
     private Position position = Position.BETWEEN_REQUESTS;
     private long strayBytes;
     private long framingBytes;
+    private long headBytes;
+    /** From its first line until its head is complete. */
+    private @Nullable HttpRequest arriving;
+
+    private boolean hasRefused;
     private boolean isPaused;
     private boolean hasWaitingInput;
 
@@ -66,6 +79,10 @@ public final class RequestDecoder extends HttpRequestDecoder {
 
     @Override
     protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) throws Exception {
+        if (hasRefused) {
+            in.skipBytes(in.readableBytes());
+            return;
+        }
         if (isPaused) {
             // Not earlier: only a read shows that a client has gone while it waits for its response.
             hasWaitingInput = true;
@@ -80,15 +97,40 @@ public final class RequestDecoder extends HttpRequestDecoder {
             strayBytes += in.readableBytes();
         }
         if (first >= 0 && isControlOrSpace(in.getUnsignedByte(first))) {
-            refuse(in, out);
+            refuse(in, out, new IllegalArgumentException("no method"));
         } else if (position == Position.IN_BODY) {
             decodeBody(context, in, out);
         } else {
-            super.decode(context, in, out);
+            decodeHead(context, in, out);
         }
         out.forEach(this::follow);
         if (out.isEmpty() && (position == Position.IN_HEAD || strayBytes > STRAY_BYTES_MAX)) {
             observer.onHeadIncomplete();
+        }
+    }
+
+    /** A head counts by {@link RequestHead#length}, so it may not hold much more than that. */
+    private void decodeHead(ChannelHandlerContext context, ByteBuf in, List<Object> out) throws Exception {
+        int before = in.readableBytes();
+        super.decode(context, in, out);
+        HttpRequest request = arriving;
+        if (request == null) {
+            return;
+        }
+        headBytes += before - in.readableBytes();
+        boolean isPadded = !out.isEmpty()
+                && headBytes > FRAMING_BYTES_MAX
+                && headBytes - new RequestHead("", request.uri(), request.headers(), context.channel()).length()
+                        > FRAMING_BYTES_MAX;
+        if (request.decoderResult().isSuccess()
+                && (isPadded || request.headers().size() > HEADERS_MAX)) {
+            request.headers().clear();
+            out.clear();
+            refuse(in, out, new TooLongHttpHeaderException("too many headers or blanks"));
+        }
+        if (!out.isEmpty()) {
+            arriving = null;
+            headBytes = 0;
         }
     }
 
@@ -115,7 +157,10 @@ public final class RequestDecoder extends HttpRequestDecoder {
     protected HttpMessage createMessage(String[] line) throws Exception {
         boolean isLater = !line[2].equals(HttpVersion.HTTP_1_1.text())
                 && LATER_VERSION.matcher(line[2]).matches();
-        return super.createMessage(isLater ? new String[] {line[0], line[1], HttpVersion.HTTP_1_1.text()} : line);
+        HttpRequest request = (HttpRequest)
+                super.createMessage(isLater ? new String[] {line[0], line[1], HttpVersion.HTTP_1_1.text()} : line);
+        arriving = request;
+        return request;
     }
 
     /** The host in a proxy's form of the target takes the place of the header (RFC 9112, 3.2.2). */
@@ -139,10 +184,11 @@ public final class RequestDecoder extends HttpRequestDecoder {
         return character <= ' ' || character == DELETE;
     }
 
-    private void refuse(ByteBuf in, List<Object> out) {
+    private void refuse(ByteBuf in, List<Object> out, Exception reason) {
+        hasRefused = true;
         in.skipBytes(in.readableBytes());
         HttpMessage invalid = createInvalidMessage();
-        invalid.setDecoderResult(DecoderResult.failure(new IllegalArgumentException("no method")));
+        invalid.setDecoderResult(DecoderResult.failure(reason));
         out.add(invalid);
     }
 
