@@ -1,4 +1,5 @@
 // The changes below a prefix, as they happen.
+/** @import { View } from './preact.js' */
 import { html } from './preact.js';
 import { lines } from './api.js';
 import { useData } from './load.js';
@@ -22,8 +23,11 @@ function row(change, linkOf) {
   return html`<li>${change.cut ? html`<div>${cells}</div>` : html`<a href=${linkOf(key)}>${cells}</a>`}</li>`;
 }
 
-/** @param {{prefix: string, linkOf: LinkOf, onChange: () => void}} props */
-export function Follow({ prefix, linkOf, onChange }) {
+/**
+ * @param {{prefix: string, linkOf: LinkOf, onChange: () => void, children: View}} props the children are shown while
+ *   there is no watch
+ */
+export function Follow({ prefix, linkOf, onChange, children }) {
   const watched = useData([prefix], async (set, signal, /** @type {(Change | string)[] | undefined} */ before) => {
     let changes = before && before[0] !== GAP ? [GAP, ...before] : before ?? [];
     let isFirst = true;
@@ -36,7 +40,7 @@ export function Follow({ prefix, linkOf, onChange }) {
     }
     throw new Error('The member has ended the watch.');
   });
-  return html`<h3>Events, newest first</h3>
+  return html`${watched.error && children}<h3>Events, newest first</h3>
     <${Answer} of=${watched} denied="To watch a folder, you need to be able to read all of it.">
       ${(/** @type {(Change | string)[]} */ changes) => changes.length === 0
         ? html`<p class="muted">None yet.</p>`

@@ -136,6 +136,7 @@ function Folder({ prefix, query, newest }) {
   const toggleDeleted = () => go(link('keys', spell(prefix), { ...query, deleted: deleted ? '' : '1' }));
   /** It stays in this folder, so that the watch goes on. @param {string} key */
   const linkOf = (key) => link('keys', spell(prefix), { deleted, from, key: spell(key) });
+  const age = html`<${Outdated} of=${page} newest=${newest} />`;
   return html`<div class="controls">
       <button data-key="r" onClick=${refresh}>Refresh</button>
       <button aria-pressed=${Boolean(deleted)} onClick=${toggleDeleted}>Show deleted</button>
@@ -147,8 +148,9 @@ function Folder({ prefix, query, newest }) {
     <${Answer} of=${page} denied=${DENIED}>
       ${() => html`<${Rows} ...${page.data} prefix=${prefix} query=${query} />`}
     <//>
-    ${isWatched ? html`<${Follow} prefix=${prefix} linkOf=${linkOf} onChange=${() => onChange((turn) => turn + 1)} />`
-      : html`<${Outdated} of=${page} newest=${newest} />`}`;
+    ${isWatched
+      ? html`<${Follow} prefix=${prefix} linkOf=${linkOf} onChange=${() => onChange((turn) => turn + 1)}>${age}<//>`
+      : age}`;
 }
 
 /** @param {{live: {samples: import('./value.js').Sample[]}, route: {path: string, query: Query}}} props */

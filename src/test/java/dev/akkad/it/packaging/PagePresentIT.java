@@ -123,6 +123,22 @@ final class PagePresentIT {
     }
 
     @Test
+    void aFolderWhoseWatchIsRefusedShowsItsAge() {
+        put("app/a", "v");
+        run("user add guest:open");
+        run("role add part");
+        run("role grant-permission part read app/a app/c");
+        run("user grant-role guest part");
+        cluster.enableAuthentication();
+        browser.open(page + "/#/keys/app%2F").logIn("guest", "open").shows("1 row");
+        browser.click("Watch").shows("To watch a folder");
+
+        run("--user=root:secret put app/b v");
+
+        browser.shows("To watch a folder", "The store is at revision 3 now");
+    }
+
+    @Test
     void textsAndNamesOfAnyLengthStayUsable() throws IOException {
         put("text", "語".repeat(100_000));
         byte[] noise = new byte[300];
