@@ -2,15 +2,18 @@ package dev.akkad.api;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.akkad.Eventually;
 import dev.akkad.RawHttp;
 import dev.akkad.api.call.ApiSettings;
 import dev.akkad.heap.Budget;
+import dev.akkad.heap.HeapPlan;
 import dev.akkad.machine.request.Response;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.net.SocketException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -150,6 +153,31 @@ final class HttpRulesTest {
                 assertThat(client.send(head).head().status()).isEqualTo(431);
             }
         }
+    }
+
+    @Test
+    void aLongHeadIsNotHeldForABodyAfterItsResponse() throws IOException {
+        assertThat(untilClosed(send(withoutItsBody("GET /version")))).contains(" 200 ");
+    }
+
+    @Test
+    void aLongHeadNeedsRoomAndAProbeDoesNot() throws IOException {
+        FakeMember member = new FakeMember(new HeapPlan(64 << 20));
+        try (PortFixture small = new PortFixture(member, settings -> settings);
+                Socket socket = new Socket(InetAddress.getLoopbackAddress(), small.number())) {
+            socket.setSoTimeout(10_000);
+            member.heap().add(Budget.CALLS, member.heap().limitBytes(Budget.CALLS));
+
+            assertThat(catchThrowable(() -> untilClosed(send(socket, withoutItsBody("POST /v3/kv/range")))))
+                    .satisfiesAnyOf(
+                            reset -> assertThat(reset).isInstanceOf(SocketException.class),
+                            none -> assertThat(none).isNull());
+            assertThat(small.get("/version").status()).isEqualTo(200);
+        }
+    }
+
+    private static String withoutItsBody(String request) {
+        return request + "?" + "a".repeat(100_000) + " HTTP/1.1\r\nHost: a\r\nContent-Length: 2\r\n\r\n";
     }
 
     @Test

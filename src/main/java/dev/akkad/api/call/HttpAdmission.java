@@ -5,6 +5,7 @@ import dev.akkad.heap.Reservation;
 import dev.akkad.net.http.Duplex;
 import dev.akkad.net.http.Http2Exchange;
 import dev.akkad.net.http.HttpExchange;
+import dev.akkad.net.http.RequestHead;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,14 +40,21 @@ public final class HttpAdmission implements Reservation.Owner, Duplex.Meter {
         HttpAdmission admission = new HttpAdmission(exchange, policy, connection);
         Reservation reservation = admission.reservation;
         exchange.countIn(admission);
-        long bytes = (exchange instanceof Http2Exchange ? 2L : 1L) * EXCHANGE_BYTES
-                + exchange.head().length();
+        int length = exchange.head().length();
+        boolean isLong = length > RequestHead.SHORT_BYTES_MAX;
+        // The decoder of HTTP/1 keeps a copy of a long line.
+        long bytes = exchange instanceof Http2Exchange
+                ? 2L * EXCHANGE_BYTES + length
+                : EXCHANGE_BYTES + (isLong ? 2L : 1L) * length;
         // The only request of a connection may be a probe, which is needed most when the budgets are full.
-        if (exchange instanceof Http2Exchange stream
-                && !stream.isAlone()
-                && !reservation.hasRoom(policy.budget(), bytes)) {
+        boolean mayBeProbe = !isLong && (!(exchange instanceof Http2Exchange stream) || stream.isAlone());
+        if (!mayBeProbe && !reservation.hasRoom(policy.budget(), bytes)) {
             reservation.close();
-            stream.refuse();
+            if (exchange instanceof Http2Exchange stream) {
+                stream.refuse();
+            } else {
+                exchange.drop();
+            }
             return null;
         }
         reservation.add(policy.budget(), bytes);

@@ -36,11 +36,11 @@ import org.jspecify.annotations.Nullable;
 public final class Http1Exchange extends HttpExchange {
     private static final String LINE_END = "\r\n";
 
-    /** Netty's decoder keeps a buffer as long as the longest line, and an idle connection counts only a short one. */
-    private static final int KEPT_HEAD_BYTES_MAX = 16 << 10;
-
     private final Http1Connection connection;
     private final HttpRequest request;
+    /** Netty's decoder keeps a buffer as long as the longest line, which nothing counts after the response. */
+    private final boolean hasLongHead;
+
     private boolean keepsAlive;
     private boolean outlastsHalfClose;
     private boolean hasRequestEnded;
@@ -56,7 +56,8 @@ public final class Http1Exchange extends HttpExchange {
         super(new RequestHead(request.method().name(), request.uri(), request.headers(), channel));
         this.connection = connection;
         this.request = request;
-        this.keepsAlive = HttpUtil.isKeepAlive(request) && head().length() <= KEPT_HEAD_BYTES_MAX;
+        this.hasLongHead = head().length() > RequestHead.SHORT_BYTES_MAX;
+        this.keepsAlive = HttpUtil.isKeepAlive(request) && !hasLongHead;
     }
 
     void continueIfExpected() {
@@ -85,7 +86,7 @@ public final class Http1Exchange extends HttpExchange {
     }
 
     boolean isComplete() {
-        return hasRequestEnded && isResponseSent;
+        return (hasRequestEnded || hasLongHead) && isResponseSent;
     }
 
     boolean keepsAlive() {

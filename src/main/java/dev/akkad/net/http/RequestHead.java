@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * @param headers with {@code Host} over HTTP/2 as well
  */
 public record RequestHead(String method, String target, HttpHeaders headers, Channel channel) {
+    /** A head of this {@link #length} fits into what each connection counts. */
+    public static final int SHORT_BYTES_MAX = 16 << 10;
+
     private static final Pattern LITERAL_HOST =
             Pattern.compile("(?i)localhost|\\d{1,3}(\\.\\d{1,3}){3}|\\[[0-9a-f:.]+]");
     private static final Pattern AUTHORITY = Pattern.compile("(\\[[^]]*]|[^:\\[\\]]*)(:\\d*)?");
