@@ -56,6 +56,10 @@ final class Authorities {
         return List.of(((X509TrustManager) factory.getTrustManagers()[0]).getAcceptedIssuers());
     }
 
+    boolean trusts(X509Certificate certificate) {
+        return trusted.contains(certificate);
+    }
+
     X509Certificate[] all() {
         return trusted.toArray(X509Certificate[]::new);
     }

@@ -7,6 +7,12 @@ public final class HandshakeLimits {
     /** Go's limit, except for certificates. Those it lets be longer, but a member holds them for any stranger. */
     public static final int MESSAGE_BYTES_MAX = 64 << 10;
 
+    /**
+     * Anybody can send a valid certificate without having its key, add some of their own, and then stall. Parsed, those
+     * take up to 32 times their size. This is enough for about eight ordinary ones.
+     */
+    static final int SPARE_BYTES_MAX = 4 << 10;
+
     /** Go checks no more signatures for one chain. */
     static final int CHAIN_LENGTH_MAX = 100;
 

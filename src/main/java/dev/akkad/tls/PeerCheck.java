@@ -87,6 +87,20 @@ final class PeerCheck extends X509ExtendedTrustManager {
             throw new CertificateException(flaws.get(0));
         }
         requireNotRevoked(chain);
+        if (use.equals(CLIENT_USE) && spareBytes(chain, paths) > HandshakeLimits.SPARE_BYTES_MAX) {
+            throw new CertificateException("tls: the chain has too many certificates that it does not need");
+        }
+    }
+
+    /** The names and extensions of the certificates for which no trusted authority vouches. */
+    private long spareBytes(X509Certificate[] chain, List<TrustPath> paths) throws CertificateException {
+        long bytes = 0;
+        for (X509Certificate issuer : List.of(chain).subList(1, chain.length)) {
+            if (!authorities.trusts(issuer) && paths.stream().noneMatch(path -> path.signed().contains(issuer))) {
+                bytes += issuer.getTBSCertificate().length - issuer.getPublicKey().getEncoded().length;
+            }
+        }
+        return bytes;
     }
 
     private void requireNotRevoked(X509Certificate[] chain) throws CertificateException {

@@ -101,6 +101,9 @@ final class FirstBytes extends ByteToMessageDecoder {
             refuse(context, in, HandshakeFailures.NOT_TLS);
         } else if (in.readableBytes() < length) {
             return;
+        } else if (in.getUnsignedMedium(start + HEAD_BYTES + 1) > TLS_RECORD_BYTES_MAX) {
+            // No member sends such a hello, and the JDK would hold eight times its size for a stranger.
+            refuse(context, in, "tls: the ClientHello is too long");
         } else if (!limits.mayShakeHands(origin(context.channel()).getAddress())) {
             refuse(context, in, "too many handshakes at once");
         } else {

@@ -131,6 +131,8 @@ final class ChainForms {
         add("a chain out of order, with its root", BOTH, leaf, root, upper, lower);
         add("a chain with a repetition", BOTH, leaf, leaf, lower, lower, upper);
         add("a chain with a stranger", BOTH, leaf, authority("stranger").bySelf(), lower, upper);
+        Issued junk = Issued.named("junk").names(5).bySelf();
+        add("a spare with 5 KiB of names", onlyByEtcd(Reasons.HELD_FOR_STRANGERS), leaf, lower, upper, junk);
         add("a chain with an expired spare", BOTH, leaf, expired, lower, upper);
         add("a chain with an expired link", NEITHER, leaf, expired, upper);
         add("a chain with a gap", NEITHER, leaf, upper);

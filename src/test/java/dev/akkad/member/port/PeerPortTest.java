@@ -47,6 +47,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.Random;
@@ -305,6 +306,19 @@ final class PeerPortTest {
         assertThat(two.port.traffic().drops().all())
                 .containsEntry("too_large", 1L)
                 .containsEntry("malformed", 1L);
+    }
+
+    @Test
+    void aHelloLongerThanOneRecordIsRefusedAtItsFirst() throws Exception {
+        useTls(true);
+        peer(2);
+        Socket socket = keep(new Socket(InetAddress.getLoopbackAddress(), ports.get(2)));
+        byte[] recordOf64Bytes = {22, 3, 1, 0, 64, 1, 0, 0x70, 0};
+
+        socket.getOutputStream().write(Arrays.copyOf(recordOf64Bytes, 5 + 64));
+
+        awaitClose(socket);
+        assertThat(rejections.all().toString()).contains("the ClientHello is too long");
     }
 
     @Test
