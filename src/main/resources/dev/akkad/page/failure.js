@@ -50,7 +50,7 @@ export function Failure({ film, format, onMove }) {
       <p>${visible(meaning)}</p>
       <button onClick=${() => onMove(at)}>Go to the failure</button>
     </div>
-    <div class="account">
+    <div class="explanation">
       <div>
         <${Text} ...${first} />
         <${Run} ...${film.about} />
