@@ -293,7 +293,7 @@ final class WorldsIT {
         String smaller = find("smaller: +(.*)", ofCluster);
         String repeated = new TrialRunner(directory, LIMIT).runAs(smaller, "CutTrials", "theClustersFaultsFindTheBug");
         assertThat(repeated).contains(find("(atEnd at \\S+ \\[the lock])", ofCluster), "EXPIRED");
-        assertThat(find("again: +(.*)", repeated)).isEqualTo(smaller);
+        assertThat(find("again: +(@.*)", repeated)).isEqualTo(smaller);
     }
 
     @Test
