@@ -2,6 +2,7 @@ package dev.akkad;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.akkad.base.ProcessName;
 import dev.akkad.cli.DiscoveryClient;
 import dev.akkad.cli.HelpProgram;
 import dev.akkad.cli.LabProgram;
@@ -27,6 +28,7 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] arguments) throws InterruptedException {
+        ProcessName.adopt();
         LogProvider.install();
         HandshakeLimits.applyToProcess();
         List<String> all = Typed.arguments(arguments);

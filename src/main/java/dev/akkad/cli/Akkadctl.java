@@ -1,5 +1,6 @@
 package dev.akkad.cli;
 
+import dev.akkad.base.ProcessName;
 import dev.akkad.cli.command.CommandTree;
 import dev.akkad.input.Typed;
 import dev.akkad.tls.HandshakeLimits;
@@ -21,6 +22,7 @@ public final class Akkadctl {
     public static void main(String[] arguments) throws InterruptedException {
         HandshakeLimits.applyToProcess();
         Preload.forCalls();
+        ProcessName.adopt();
         if (System.getProperty("slf4j.provider") == null) {
             // Set first: Netty's search for a logging framework would take longer than a client command itself.
             InternalLoggerFactory.setDefaultFactory(JdkLoggerFactory.INSTANCE);

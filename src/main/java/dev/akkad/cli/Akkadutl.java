@@ -1,5 +1,6 @@
 package dev.akkad.cli;
 
+import dev.akkad.base.ProcessName;
 import dev.akkad.cli.utl.Job;
 import dev.akkad.cli.utl.UtlTree;
 import dev.akkad.input.Typed;
@@ -13,6 +14,7 @@ public final class Akkadutl {
     private Akkadutl() {}
 
     public static void main(String[] arguments) throws InterruptedException {
+        ProcessName.adopt();
         LogProvider.install();
         HandshakeLimits.applyToProcess();
         int exitCode = run("akkadutl", Typed.arguments(arguments), Runner.standardIo());

@@ -34,7 +34,7 @@ final class DropInIT {
         Program program = Judges.isEtcd35() ? Program.AKKAD : Program.underTest();
         Stream<String> onlyAkkad =
                 Program.underTest() == Program.AKKAD ? Stream.of("moving", "starts") : Stream.empty();
-        return Stream.concat(Stream.of("bytes", "port", "members", "directories"), onlyAkkad)
+        return Stream.concat(Stream.of("bytes", "port", "members", "directories", "names"), onlyAkkad)
                 .map(script -> Arguments.of(script, program));
     }
 
