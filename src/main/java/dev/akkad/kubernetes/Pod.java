@@ -12,8 +12,10 @@ import java.util.List;
  */
 record Pod(String name, String uid, Phase phase, boolean isDeleted, boolean hasExited, boolean isOutdated) {
     enum Phase {
-        /** Its member has never run, and nothing runs now. */
+        /** The scheduler has found no node for it. */
         PENDING,
+        /** Its member has never run, and nothing runs now, as when its image cannot be pulled. */
+        CREATING,
         /** Its init container runs. */
         PREPARING,
         /** Its member has run, and does not now. */
@@ -22,6 +24,10 @@ record Pod(String name, String uid, Phase phase, boolean isDeleted, boolean hasE
         READY,
         /** It was ready when its node was last heard of. */
         LOST
+    }
+
+    boolean isPending() {
+        return phase == Phase.PENDING;
     }
 
     boolean isPreparing() {
@@ -72,14 +78,18 @@ record Pod(String name, String uid, Phase phase, boolean isDeleted, boolean hasE
                 .has("running")) {
             return Phase.PREPARING;
         }
-        return member.findValue("terminated") == null ? Phase.PENDING : Phase.EXITED;
+        if (member.findValue("terminated") != null) {
+            return Phase.EXITED;
+        }
+        return condition(status, "PodScheduled").equals("False") ? Phase.PENDING : Phase.CREATING;
     }
 
-    private static boolean isTrue(JsonNode status, String condition) {
-        return find(status.path("conditions"), "type", condition)
-                .path("status")
-                .asText()
-                .equals("True");
+    private static boolean isTrue(JsonNode status, String type) {
+        return condition(status, type).equals("True");
+    }
+
+    private static String condition(JsonNode status, String type) {
+        return find(status.path("conditions"), "type", type).path("status").asText();
     }
 
     private static JsonNode find(JsonNode list, String field, String value) {

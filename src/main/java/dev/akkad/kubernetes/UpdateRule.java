@@ -63,7 +63,7 @@ record UpdateRule(ClusterState state, Scale scale, List<Pod> pods, Predicate<Str
 
     private boolean isUseless(Pod pod) {
         return switch (pod.phase()) {
-            case PENDING -> true;
+            case PENDING, CREATING -> true;
             case PREPARING ->
                 state.bootstrap()
                                 .filter(bootstrap -> bootstrap.founder().equals(pod.name()))
@@ -80,10 +80,20 @@ record UpdateRule(ClusterState state, Scale scale, List<Pod> pods, Predicate<Str
         List<Pod> updated = pods.stream()
                 .filter(pod -> !pod.isOutdated() && !pod.isDeleted())
                 .toList();
+        if (updated.isEmpty()) {
+            return false;
+        }
+        if (pods.stream().anyMatch(Pod::isReady)) {
+            return updated.stream().noneMatch(Pod::isReady);
+        }
         // Without a majority no pod gets ready, so there it must suffice that one runs.
-        boolean isClusterDown = pods.stream().noneMatch(Pod::isReady);
-        Predicate<Pod> works = isClusterDown ? pod -> pod.isPreparing() || pod.isRunning() : Pod::isReady;
-        return !updated.isEmpty() && updated.stream().noneMatch(works);
+        return updated.stream().noneMatch(pod -> pod.isPreparing() || pod.isRunning()) && !mayOnlyLackNodes(updated);
+    }
+
+    /** A pending pod may have lost its node, so the template is tried on others while those could form a majority. */
+    private boolean mayOnlyLackNodes(List<Pod> updated) {
+        long voters = updated.stream().filter(pod -> scale.isVoter(pod.name())).count();
+        return updated.stream().allMatch(Pod::isPending) && scale.voters() - voters > scale.voters() / 2;
     }
 
     /** Whether the others keep the majority; or, where none can be spare, whether all are ready. */

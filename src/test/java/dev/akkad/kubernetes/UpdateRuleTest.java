@@ -2,6 +2,9 @@ package dev.akkad.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -53,6 +56,15 @@ final class UpdateRuleTest {
             READY+ READY+ EXITED             | a-2
             PENDING PENDING PENDING+         | a-1
             PREPARING PREPARING PREPARING+   | a-1
+            EXITED EXITED PENDING+           | a-1
+            RUNNING RUNNING PENDING+         | a-1
+            EXITED RUNNING+ PENDING+         | a-0
+            EXITED EXITED+ PENDING+          | NO_READY_POD_OUTDATED
+            EXITED PENDING+ PENDING+         | NO_READY_POD_OUTDATED
+            EXITED PENDING+                  | NO_READY_POD_OUTDATED
+            EXITED EXITED CREATING+          | NO_READY_POD_OUTDATED
+            CREATING CREATING CREATING+      | a-1
+            EXITED READY PENDING+            | ANOTHER_POD_RESTARTS
             READY READY READY READY PENDING+ | ANOTHER_POD_RESTARTS
             READY                            | a-0
             READY READY+                     | a-0
@@ -77,6 +89,18 @@ final class UpdateRuleTest {
                 .filteredOn(updates::isSpare)
                 .extracting(Pod::name)
                 .containsExactly("a-2");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"False, PENDING", "True, CREATING", "'', CREATING"})
+    void onlyAPodThatTheSchedulerCannotPlaceIsPending(String scheduled, Pod.Phase expected) {
+        ObjectNode pod = JsonNodeFactory.instance.objectNode();
+        ArrayNode conditions = pod.putObject("status").putArray("conditions");
+        if (!scheduled.isEmpty()) {
+            conditions.addObject().put("type", "PodScheduled").put("status", scheduled);
+        }
+
+        assertThat(Pod.of(pod, false).phase()).isEqualTo(expected);
     }
 
     @Test
