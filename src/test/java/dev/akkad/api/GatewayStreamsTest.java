@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -142,7 +143,7 @@ final class GatewayStreamsTest {
         http.nextChunk();
 
         for (int count : List.of(2, 12)) {
-            watch.respond(inParts(count, Integer.MAX_VALUE));
+            watch.respond(inParts(count, read -> true));
             assertThat(eventsOfNextChunk()).hasSize(count);
         }
         watch.put(0, 44, Bytes.utf8("v"));
@@ -155,7 +156,25 @@ final class GatewayStreamsTest {
         FakeWatch watch = watch();
         http.nextChunk();
 
-        watch.respond(inParts(4, 4)); // three reads measure it
+        watch.respond(inParts(4, read -> read <= 4)); // three reads measure it
+
+        assertThatThrownBy(http::nextChunk)
+                .isInstanceOf(UncheckedIOException.class)
+                .hasCauseInstanceOf(EOFException.class);
+    }
+
+    @Test
+    void theRestOfARevisionIsNotSentOnceItsPermissionIsLost() throws InterruptedException {
+        http.post(WATCH, CREATE).head();
+        FakeWatch watch = watch();
+        http.nextChunk();
+
+        watch.respond(inParts(4, read -> {
+            if (read == 6) { // of the last part
+                watch.listener.onError(EtcdError.PERMISSION_DENIED);
+            }
+            return true;
+        }));
 
         assertThatThrownBy(http::nextChunk)
                 .isInstanceOf(UncheckedIOException.class)
@@ -168,8 +187,8 @@ final class GatewayStreamsTest {
         return new ObjectMapper().readTree(chunk).at("/result/events");
     }
 
-    /** A revision with one event in each part, which is gone after {@code readsMax} reads. */
-    private static WatchResponse inParts(int count, int readsMax) {
+    /** A revision with one event in each part, and whether a read, counted from 1, still finds it. */
+    private static WatchResponse inParts(int count, IntPredicate finds) {
         List<WatchEvent> events = IntStream.range(0, count)
                 .mapToObj(sub -> new WatchEvent(
                         new Event(
@@ -196,7 +215,7 @@ final class GatewayStreamsTest {
 
             @Override
             public void readAfter(Revision last, Consumer<List<WatchEvent>> reply) {
-                reply.accept(++reads > readsMax ? List.of() : List.of(events.get((int) last.sub() + 1)));
+                reply.accept(finds.test(++reads) ? List.of(events.get((int) last.sub() + 1)) : List.of());
             }
         };
         return new WatchResponse(0, 43, false, false, 0, "", false, events.subList(0, 1), rest);

@@ -79,7 +79,7 @@ final class LargeRevisionSender {
         unsentBytes -= WatchFrames.size(part);
         if (part.isEmpty() || unsentBytes < 0) {
             LOG.warn(
-                    "broke off a watch stream for {}: the rest of revision {} is gone, or no longer permitted",
+                    "broke off a watch stream for {}: the rest of revision {} is gone",
                     call.record().remote(),
                     last.main());
             call.refuse(EtcdError.WATCH_INTERRUPTED);

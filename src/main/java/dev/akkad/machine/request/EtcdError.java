@@ -27,6 +27,9 @@ public enum EtcdError {
             "akkad: not enough heap to record this delete; delete fewer keys at a time, and compact in between"),
     /** akkad only. Clients open the stream again, and miss nothing. */
     WATCH_INTERRUPTED(Code.UNAVAILABLE, "akkad: the member cannot keep this watch stream; resume its watches"),
+    /** akkad only. Clients open the stream again, and are then told which watch is refused, and why. */
+    WATCH_PERMISSION_LOST(
+            Code.UNAVAILABLE, "akkad: a watch of this stream has lost its permission; resume the other watches"),
     /** akkad only: the call or connection was ended. Nothing of a download that it had begun is valid. */
     CALL_RECLAIMED(Code.UNAVAILABLE, "akkad: the member needs the memory of a client that stalls or holds too much"),
     /** akkad only: etcd keeps such a stream, although it can never deliver again. */

@@ -21,8 +21,8 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A watch stream with authorization. A watch is refused, or cancelled later, if the caller may not read its range. The
- * refusal carries etcd's text and takes the place of the response to the create request.
+ * A watch stream with authorization. A watch is refused, or ends its stream later, if the caller may not read its
+ * range. The refusal carries etcd's text and takes the place of the response to the create request.
  */
 final class GuardedWatch implements WatchStream {
     private final MemberNode node;

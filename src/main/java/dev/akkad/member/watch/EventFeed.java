@@ -51,6 +51,7 @@ final class EventFeed {
     private final Set<Long> joins = new HashSet<>();
 
     private long readIds;
+    private boolean hasRevokedWatcher;
 
     EventFeed(HubLink hub, Outbox outbox, SessionPorts ports) {
         this.hub = hub;
@@ -94,24 +95,23 @@ final class EventFeed {
         leaveHub(watcher);
     }
 
-    /** Cancels a watch that is no longer permitted and drops its queued events. */
-    void revoke(Watcher watcher, String refusal) {
-        remove(watcher);
-        watcher.revoke();
-        outbox.drop(watcher);
-        outbox.answer(Responses.revoked(watcher.id, refusal, hub.revision()));
+    /** Whether a watch has lost its permission. Nothing more may then be sent on the stream. */
+    boolean hasRevokedWatcher() {
+        return hasRevokedWatcher;
+    }
+
+    boolean areAllRevoked() {
+        return watchers.values().stream().allMatch(this::isRevoked);
     }
 
     void recheck() {
-        List.copyOf(watchers.values()).forEach(this::isRevoked);
+        watchers.values().forEach(this::isRevoked);
     }
 
     private boolean isRevoked(Watcher watcher) {
-        String refusal = watcher.mode == Watcher.Mode.CREATING ? null : watcher.permit.refusal();
-        if (refusal != null) {
-            revoke(watcher, refusal);
-        }
-        return refusal != null;
+        boolean isRevoked = watcher.mode != Watcher.Mode.CREATING && watcher.permit.refusal() != null;
+        hasRevokedWatcher |= isRevoked;
+        return isRevoked;
     }
 
     // The hub.
@@ -280,7 +280,7 @@ final class EventFeed {
     boolean readDueSpan(SpanReader reader) {
         Outbox.Unread due = outbox.dueSpan();
         if (due == null || isRevoked(due.watcher())) {
-            return due != null;
+            return false;
         }
         Span.Batch batch = reader.read(due.span(), due.watcher().selection);
         if (batch == null) {

@@ -193,8 +193,7 @@ final class Outbox {
     /** Until it is sent, {@link #wantsMore} is false, so that the watcher's pin stays where it is. */
     void large(Watcher watcher, long headerRevision, HistoryReader.Large large) {
         long bytes = Math.max(BYTES_MAX / 2 + 1, large.first().bytes());
-        PermittedEvents rest = new PermittedEvents(watcher, large.rest());
-        add(new Events(numbers, watcher, headerRevision, List.of(large.first()), rest, bytes));
+        add(new Events(numbers, watcher, headerRevision, List.of(large.first()), large.rest(), bytes));
     }
 
     private void add(Events entry) {

@@ -22,7 +22,7 @@ public sealed interface SessionCommand permits SessionCommand.Local, HubReply, H
 
     record RequestProgress() implements Local {}
 
-    /** Permissions changed: cancel the watches that are no longer allowed, including idle ones. */
+    /** Permissions changed: the stream ends if one of its watches is no longer allowed, even an idle one. */
     record Recheck() implements Local {}
 
     record Describe(Consumer<StreamSummary> to) implements Local {}

@@ -153,8 +153,15 @@ final class SessionState {
     /** Sends what waits for the hub and what the credit allows, then fetches events for the room that is left. */
     private Next settle() {
         hub.flush();
-        if (!ended) {
+        if (!ended && !feed.hasRevokedWatcher()) {
             send();
+        }
+        if (!ended && feed.hasRevokedWatcher()) {
+            // Go's client discards the reason of a cancellation, but reports why a stream has failed. The error is
+            // final where it can be, because jetcd, with a stream for each watch, retries a refused one for ever.
+            end(feed.areAllRevoked() ? EtcdError.PERMISSION_DENIED : EtcdError.WATCH_PERMISSION_LOST);
+        }
+        if (!ended) {
             if (!outbox.hasSpans()) {
                 hub.acknowledge();
             }

@@ -61,11 +61,14 @@ final class WatchRequests {
 
     private void created(Watcher watcher, long revision) {
         String refusal = watcher.gone ? null : watcher.permit.refusal(); // it may have changed since the request
+        if (refusal != null) {
+            feed.remove(watcher);
+            outbox.answer(Responses.refused(refusal, revision));
+            return;
+        }
         outbox.answer(Responses.created(watcher.id, revision));
         watcher.nextRevision = watcher.startRevision == 0 ? revision + 1 : watcher.startRevision;
-        if (refusal != null) {
-            feed.revoke(watcher, refusal);
-        } else if (!watcher.gone) {
+        if (!watcher.gone) {
             feed.join(watcher);
         }
     }

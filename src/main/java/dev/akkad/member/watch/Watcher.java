@@ -56,8 +56,6 @@ final class Watcher {
     /** Cancelled. */
     boolean gone;
 
-    private volatile boolean isRevoked;
-
     Watcher(
             long id,
             long number,
@@ -78,15 +76,6 @@ final class Watcher {
     /** The first revision whose events are neither sent nor queued, but at most in a span. */
     long unreadRevision() {
         return unread == null ? nextRevision : unread.firstRevision();
-    }
-
-    void revoke() {
-        isRevoked = true;
-    }
-
-    /** Any thread may ask. */
-    boolean isRevoked() {
-        return isRevoked;
     }
 
     @Override

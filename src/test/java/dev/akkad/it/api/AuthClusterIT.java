@@ -15,16 +15,20 @@ import dev.akkad.SharesTheMachine;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Curl;
+import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.Jetcd;
 import dev.akkad.it.cluster.TestCluster;
 import io.etcd.jetcd.Client;
+import io.etcd.jetcd.Watch;
 import io.etcd.jetcd.options.PutOption;
+import io.etcd.jetcd.options.WatchOption;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -203,9 +207,68 @@ final class AuthClusterIT {
             asRoot("user", "revoke-role", "watcher", "w");
             asRoot("put", "w", "2");
             JsonNode end = line(http);
-            assertThat(end.at("/result/canceled").asBoolean()).as("%s", end).isTrue();
-            assertThat(end.at("/result/cancel_reason").asText())
-                    .isEqualTo("rpc error: code = PermissionDenied desc = etcdserver: permission denied");
+            assertThat(end.at("/error/message").asText()).as("%s", end).isEqualTo("etcdserver: permission denied");
+            assertThat(http.line()).isEmpty();
+        }
+    }
+
+    /** After an error that is not final, it would log in and ask again twice a second, for ever. */
+    @Test
+    void jetcdGivesUpAWatchWhosePermissionIsRevoked() {
+        asRoot("user", "add", "java:watches-only-j");
+        asRoot("role", "add", "j");
+        asRoot("role", "grant-permission", "j", "read", "j");
+        asRoot("user", "grant-role", "java", "j");
+        CompletableFuture<Object> created = new CompletableFuture<>();
+        CompletableFuture<Throwable> error = new CompletableFuture<>();
+        try (Client client = Client.builder()
+                .endpoints(cluster.member(1).clientUrl())
+                .user(bytes("java"))
+                .password(bytes("watches-only-j"))
+                .build()) {
+            Watch.Watcher watcher = client.getWatchClient()
+                    .watch(
+                            bytes("j"),
+                            WatchOption.builder().withCreateNotify(true).build(),
+                            created::complete,
+                            (Throwable failure) -> error.complete(failure));
+            await(created);
+
+            asRoot("role", "delete", "j");
+
+            assertThat(await(error)).hasMessageContaining("etcdserver: permission denied");
+            Eventually.holds("the watch is closed", SOON, watcher::isClosed);
+        }
+    }
+
+    /** All watches of one {@code etcdctl} share a stream. */
+    @Test
+    void goLearnsWhyItsWatchHasEndedAndKeepsItsOthers() {
+        asRoot("user", "add", "tenant:has-two-roles");
+        for (String role : List.of("lost", "kept")) {
+            asRoot("role", "add", role);
+            asRoot("role", "grant-permission", role, "read", role);
+            asRoot("user", "grant-role", "tenant", role);
+            asRoot("put", role, role + "-before");
+        }
+        try (Etcdctl.Running watches = cluster.etcdctl(1).start("--user=tenant:has-two-roles", "watch", "-i")) {
+            watches.type("watch --rev=1 lost\nwatch --rev=1 kept\n");
+            Eventually.holds(
+                    "both watches deliver",
+                    SOON,
+                    () -> watches.output().contains("lost-before")
+                            && watches.output().contains("kept-before"));
+
+            asRoot("role", "delete", "lost");
+            asRoot("role", "add", "lost");
+            asRoot("put", "lost", "lost-after");
+            asRoot("put", "kept", "kept-after");
+
+            Eventually.holds(
+                    "the other watch goes on", SOON, () -> watches.output().contains("kept-after"));
+            Eventually.holds(
+                    "the reason is told", SOON, () -> watches.output().contains("etcdserver: permission denied"));
+            assertThat(watches.output()).containsOnlyOnce("kept-before").doesNotContain("lost-after");
         }
     }
 

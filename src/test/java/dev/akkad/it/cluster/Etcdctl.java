@@ -1,5 +1,7 @@
 package dev.akkad.it.cluster;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.akkad.Judges;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -88,6 +90,15 @@ public record Etcdctl(Path program, String endpoints, List<String> flags) {
         public String output() {
             try {
                 return Files.readString(file);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+
+        public void type(String text) {
+            try {
+                process.getOutputStream().write(text.getBytes(UTF_8));
+                process.getOutputStream().flush();
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

@@ -5,26 +5,31 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.member.WatchListener.WatchResponse;
 import dev.akkad.member.watch.World.Change;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a client sees when the actor of its stream fails. */
 final class SessionRecoveryTest {
     private final SessionRig rig = new SessionRig();
 
-    @Test
-    void aFailureAtAnyStepChangesNoResponse() {
-        SessionRig undisturbed = useEverything(0);
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aFailureAtAnyStepChangesNoResponse(boolean losesPermission) {
+        SessionRig undisturbed = useEverything(0, losesPermission);
+        List<EtcdError> errors = losesPermission ? List.of(EtcdError.WATCH_PERMISSION_LOST) : List.of();
+        assertThat(undisturbed.errors).isEqualTo(errors);
         assertThat(undisturbed.sent)
                 .anyMatch(WatchResponse::fragment)
                 .anyMatch(response -> response.compactRevision() > 0)
-                .anyMatch(response -> response.cancelReason().equals("denied"))
                 .anyMatch(response -> response.watchId() == Responses.NO_WATCH_ID && !response.created());
 
         for (int step = 1; step <= undisturbed.steps; step++) {
-            SessionRig failed = useEverything(step);
+            SessionRig failed = useEverything(step, losesPermission);
             assertThat(failed.failures).as("step %d", step).isOne();
-            assertThat(failed.errors).as("step %d", step).isEmpty();
+            assertThat(failed.errors).as("step %d", step).isEqualTo(errors);
             assertThat(failed.sent).as("step %d", step).isEqualTo(undisturbed.sent);
             assertThat(failed.countedWatchers).as("step %d", step).isZero();
             assertThat(failed.world.hub.watcherCount()).as("step %d", step).isZero();
@@ -32,7 +37,7 @@ final class SessionRecoveryTest {
     }
 
     /** One stream with history, a full outbox, fragments, progress, a new hub and each end of a watch. */
-    private static SessionRig useEverything(int failsAt) {
+    private static SessionRig useEverything(int failsAt, boolean losesPermission) {
         SessionRig rig = new SessionRig(400, 8, 3);
         World world = rig.world;
         String[] refusal = {null};
@@ -58,7 +63,7 @@ final class SessionRecoveryTest {
         world.put("a", "3");
         rig.run();
         rig.restartHub(world.applied - 1);
-        refusal[0] = "denied";
+        refusal[0] = losesPermission ? "denied" : null;
         world.put("a", "4");
         rig.tell(new SessionCommand.Recheck(), new SessionCommand.Cancel(7), SessionRig.create(7, "a", "", 0, ""));
         world.delete("a");
@@ -148,7 +153,7 @@ final class SessionRecoveryTest {
         rig.failsAt = 1; // before the command
         rig.tell(new SessionCommand.Recheck());
 
-        assertThat(rig.take()).extracting(WatchResponse::cancelReason).containsExactly("denied");
+        assertThat(rig.errors).containsExactly(EtcdError.PERMISSION_DENIED);
     }
 
     @Test

@@ -39,7 +39,7 @@ class SessionStateTest {
     }
 
     @Test
-    void aWatchEndsBeforeTheFirstEventAfterItsPermissionIsRevoked() {
+    void aStreamEndsBeforeTheFirstEventAfterAPermissionIsRevoked() {
         String[] refusal = {null};
         rig.credit(100)
                 .tell(
@@ -51,15 +51,39 @@ class SessionStateTest {
         world.put("a", "after");
         world.put("a", "later");
 
-        assertThat(text(rig.take()))
-                .containsExactly(
-                        "0 created r1",
-                        "1 created r1",
-                        "0 r2 PUT a@2",
-                        "1 r2 PUT a@2",
-                        "0 canceled r2 denied",
-                        "1 r3 PUT a@3",
-                        "1 r4 PUT a@4");
+        assertThat(text(rig.take())).containsExactly("0 created r1", "1 created r1", "0 r2 PUT a@2", "1 r2 PUT a@2");
+        assertThat(rig.errors).containsExactly(EtcdError.WATCH_PERMISSION_LOST);
+    }
+
+    /** The permission may be back when the client resumes the watch, which must then not skip the dropped events. */
+    @Test
+    void noProgressIsReportedPastTheEventsThatARevokedWatchWasDenied() {
+        String[] refusal = {null};
+        rig.wantsBatches = true;
+        rig.credit(2)
+                .tell(
+                        new SessionCommand.Create(SessionRig.create("a", "", 0).create(), () -> refusal[0]),
+                        SessionRig.create("b", "", 0))
+                .take();
+        world.put("a", "waits for credit");
+        rig.run();
+        rig.tell(new SessionCommand.RequestProgress());
+        refusal[0] = "denied";
+
+        assertThat(rig.credit(100).take()).isEmpty();
+        assertThat(rig.errors).containsExactly(EtcdError.WATCH_PERMISSION_LOST);
+    }
+
+    @Test
+    void aWatchThatLosesItsPermissionBeforeItIsCreatedIsRefused() {
+        int[] checks = {0};
+        WatchPermit once = () -> checks[0]++ == 0 ? null : "denied";
+        rig.credit(100)
+                .tell(new SessionCommand.Create(SessionRig.create("a", "", 0).create(), once));
+
+        assertThat(text(rig.take())).containsExactly("-1 created canceled r1 denied");
+        assertThat(rig.errors).isEmpty();
+        assertThat(rig.countedWatchers).isZero();
     }
 
     @Test
@@ -71,7 +95,8 @@ class SessionStateTest {
         refusal[0] = "denied";
         rig.tell(new SessionCommand.Recheck(), new SessionCommand.Recheck());
 
-        assertThat(text(rig.take())).containsExactly("0 created r1", "0 canceled r1 denied");
+        assertThat(text(rig.take())).containsExactly("0 created r1");
+        assertThat(rig.errors).containsExactly(EtcdError.PERMISSION_DENIED);
     }
 
     @Test
