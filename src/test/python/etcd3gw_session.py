@@ -102,6 +102,24 @@ def watches(client):
     cancel()
 
 
+def large_watches(client):
+    """It parses each HTTP chunk as one response, and goes silent at the first that is none."""
+    values = [b"x" * size for size in (1, 60_000, 1_000_000, 2)] + [b"y" * 500] * 200
+    live = queue.Queue()
+    watcher = etcd3gw.watch.Watcher(client, "large", live.put, prev_kv=True)
+    for value in values:
+        client.put("large", value)
+    events = [live.get(timeout=PATIENCE_SECONDS) for _ in values]
+    check("watch large values", [event["kv"]["value"] for event in events] == values, True)
+    watcher.stop()
+
+    history = queue.Queue()
+    watcher = etcd3gw.watch.Watcher(client, "large", history.put, start_revision=int(events[0]["kv"]["mod_revision"]))
+    check("watch long history", [history.get(timeout=PATIENCE_SECONDS)["kv"]["value"] for _ in values] == values, True)
+    watcher.stop()
+    check("get large value", client.put("large", values[2]) and client.get("large") == [values[2]], True)
+
+
 def cluster(client):
     check("status", sorted(set(client.status()) & {"header", "leader", "raftTerm", "version"}),
           ["header", "leader", "raftTerm", "version"])
@@ -115,6 +133,7 @@ def main(host, port, path):
     leases(client)
     locks(client)
     watches(client)
+    large_watches(client)
     cluster(client)
     print("all held", flush=True)
 

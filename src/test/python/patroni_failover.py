@@ -25,8 +25,9 @@ def main(endpoints):
     position = 1
     while not select.select([sys.stdin], [], [], LOOP_SECONDS)[0]:
         try:
-            leader.get_cluster()
-            if leader.update_leader(position) and replica.get_cluster().last_lsn == position:
+            cluster = leader.get_cluster()
+            if (cluster.leader and leader.update_leader(cluster, position)
+                    and replica.get_cluster().status.last_lsn == position):
                 print("renewed", flush=True)
                 position += 1
         except DCSError as error:

@@ -173,7 +173,7 @@ final class GatewayIT {
     void etcd3gwFindsEverythingItCalls() {
         for (String path : List.of("/v3/", "/v3beta/")) {
             assertThat(python("etcd3gw_session.py", path))
-                    .contains("watch delete", "lock taken", "lease refresh")
+                    .contains("watch delete", "watch large values", "lock taken", "lease refresh")
                     .endsWith("all held");
             cluster.etcdctl().run("del", "--prefix", "").ok();
         }
@@ -187,7 +187,7 @@ final class GatewayIT {
                 .endsWith("all held");
     }
 
-    /** The output of a script that drives one of Debian's Python clients, unmodified. */
+    /** The output of a script that drives one of the Python clients, unmodified. */
     private static List<String> python(String script, String... more) {
         List<String> command = new ArrayList<>(List.of(
                 Judges.python().toString(),
