@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +31,22 @@ final class ClientExamplesIT {
             python3() { "$python" "$@"; }
             """;
 
+    /** The production cluster, on this machine. {@link GuideRun} replaces the ports, but knows none for a console. */
+    private static final String PRODUCTION = """
+            ```sh
+            export PATH=$PWD/bin:$PATH
+            akkadutl init prod n1=127.0.0.1:2379:2380 n2=127.0.0.1:22379:22380 n3=127.0.0.1:32379:32380 &&
+              sed -i /page-url/d prod/n?/akkad.yml &&
+              for n in n1 n2 n3; do akkad --config-file prod/$n/akkad.yml 2>$n.log & done &&
+              (. prod/admin/env && until akkadctl auth status; do sleep 0.2; done)
+            ```
+            ```text
+            ...
+            Authentication Status: true
+            ...
+            ```
+            """;
+
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
 
@@ -46,6 +63,26 @@ final class ClientExamplesIT {
         }
 
         GuideRun.run(page, lines, directory);
+    }
+
+    /** No PostgreSQL runs: two nodes use the page's settings for all that Patroni does with its store. */
+    @Test
+    void patroniWorksOnAProductionCluster() throws IOException {
+        String page = "docs/deploy/patroni.md";
+        String text = Files.readString(Program.CHECKOUT.resolve(page))
+                .replace("10.0.0.1:2379,10.0.0.2:2379,10.0.0.3:2379", "127.0.0.1:2379,127.0.0.1:22379,127.0.0.1:32379");
+        String walk = """
+                %1$s
+                <!-- run: patronictl() { '%2$s' -c 'from patroni.ctl import ctl; ctl()' "$@"; } -->
+                %3$s
+                <!-- run: '%2$s' '%4$s/src/test/python/patroni_session.py' patroni.yml -->
+                ```text
+                ...
+                all held
+                ```
+                """.formatted(PRODUCTION, Judges.python(), text, Program.CHECKOUT);
+
+        GuideRun.run(page, walk.lines().toList(), directory);
     }
 
     /** Without Logback, which would log to the standard output. */
