@@ -31,11 +31,11 @@
     <scala.binary.version>2.13</scala.binary.version>
     <scala.version>2.13.18</scala.version>
     <!-- Only jetcd uses it, in the tests. It is not shipped. -->
-    <vertx.version>5.0.12</vertx.version>
+    <vertx.version>5.1.2</vertx.version>
     <netty.version>4.2.22.Final</netty.version>
     <tcnative.version>2.0.87.Final</tcnative.version>
-    <grpc.version>1.76.3</grpc.version>
-    <jetcd.version>0.8.6</jetcd.version>
+    <grpc.version>1.82.0</grpc.version>
+    <jetcd.version>0.8.7</jetcd.version>
     <protobuf.version>4.36.2</protobuf.version>
     <protoc.version>4.36.2</protoc.version>
     <google-common-protos.version>2.81.0</google-common-protos.version>

@@ -1,5 +1,8 @@
 package dev.akkad.api;
 
+import static io.vertx.core.http.Http2Settings.HEADER_TABLE_SIZE;
+import static io.vertx.core.http.Http2Settings.INITIAL_WINDOW_SIZE;
+import static io.vertx.core.http.Http2Settings.MAX_CONCURRENT_STREAMS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
@@ -201,7 +204,7 @@ final class ConnectionRulesTest {
             open.handler(data -> received.addAndGet(data.length()));
             open.pause();
         });
-        PortFixture.await(request.sendHead());
+        PortFixture.await(request.writeHead());
         FakeWatch session = nextWatch();
 
         Bytes value = Bytes.wrap(new byte[10_000]);
@@ -227,7 +230,7 @@ final class ConnectionRulesTest {
             open.handler(data -> received.addAndGet(data.length()));
             open.pause();
         });
-        PortFixture.await(request.sendHead());
+        PortFixture.await(request.writeHead());
         FakeWatch session = nextWatch();
 
         Bytes value = Bytes.wrap(new byte[200_000]);
@@ -244,10 +247,12 @@ final class ConnectionRulesTest {
     @Test
     void aStreamThatIsNotReadHoldsUpNoOtherOnItsConnection() throws InterruptedException {
         HttpClientConnection connection = connect(wideClient);
+        // Vert.x 5.1 does not apply the client's option to this connection, and wants this call on its event loop.
+        PortFixture.await(connection.request().onSuccess(unused -> connection.setWindowSize(256 * 1024)));
         HttpClientRequest stalled =
                 request(connection, "/etcdserverpb.Watch/Watch").setChunked(true);
         Future<HttpClientResponse> paused = stalled.response().onSuccess(HttpClientResponse::pause);
-        PortFixture.await(stalled.sendHead());
+        PortFixture.await(stalled.writeHead());
         nextWatch().put(0, 43, Bytes.wrap(new byte[1_000_000]));
         PortFixture.await(paused);
 
@@ -255,7 +260,7 @@ final class ConnectionRulesTest {
                 request(connection, "/etcdserverpb.Watch/Watch").setChunked(true);
         AtomicInteger received = new AtomicInteger();
         read.response().onSuccess(open -> open.handler(data -> received.addAndGet(data.length())));
-        PortFixture.await(read.sendHead());
+        PortFixture.await(read.writeHead());
         FakeWatch session = nextWatch();
         Bytes value = Bytes.wrap(new byte[100]);
         for (int sent = 0; sent < 100; sent++) {
@@ -329,7 +334,7 @@ final class ConnectionRulesTest {
         assertThat(call(request(connection, PUT), put())).isEqualTo("0 null");
         assertThat(call(request(connection, PUT), put())).isEqualTo("0 null");
 
-        PortFixture.await(connection.updateSettings(connection.settings().setHeaderTableSize(0)));
+        PortFixture.await(connection.updateSettings(connection.settings().set(HEADER_TABLE_SIZE, 0L)));
 
         assertThat(call(request(connection, PUT), put())).isEqualTo("0 null");
         assertThat(call(request(connection, PUT), put())).isEqualTo("0 null");
@@ -341,7 +346,7 @@ final class ConnectionRulesTest {
         HttpClientConnection connection = connect();
         assertThat(call(request(connection, PUT), put())).isEqualTo("0 null");
 
-        PortFixture.await(connection.updateSettings(connection.settings().setInitialWindowSize(1)));
+        PortFixture.await(connection.updateSettings(connection.settings().set(INITIAL_WINDOW_SIZE, 1)));
 
         assertThat(call(request(connection, PUT), put())).isEqualTo("0 null");
     }
@@ -361,8 +366,8 @@ final class ConnectionRulesTest {
     void theConnectionAdvertisesItsLimits() {
         HttpClientConnection connection = connect();
 
-        assertThat(connection.remoteSettings().getMaxConcurrentStreams()).isEqualTo(Integer.MAX_VALUE);
-        assertThat(connection.remoteSettings().getInitialWindowSize()).isEqualTo(1024 * 1024);
+        assertThat(connection.remoteSettings().get(MAX_CONCURRENT_STREAMS)).isEqualTo(Integer.MAX_VALUE);
+        assertThat(connection.remoteSettings().get(INITIAL_WINDOW_SIZE)).isEqualTo(1024 * 1024);
     }
 
     @Test

@@ -21,7 +21,7 @@ public final class SimulatedGrpc implements ClientInterceptor {
     private final WorldProcess process;
     private final Set<SimulatedCall<?, ?>> open = new LinkedHashSet<>();
 
-    /** Null except under jetcd: grpc-java's own channels run listeners on a pool. */
+    /** Null except under a jetcd that calls through Vert.x: grpc-java's own channels run listeners on a pool. */
     private Wire.@Nullable EventLoop eventLoop;
 
     private int inboundBytesMax = Integer.MAX_VALUE;

@@ -35,13 +35,15 @@ final class SimulatedJetcd {
 
     private final WorldProcess process;
     private final SimulatedGrpc grpc;
+    private final boolean callsOnEventLoop;
     private final Map<Long, Future<?>> timers = new LinkedHashMap<>();
     private final Map<Thread, Wire.EventLoop> eventLoops = new LinkedHashMap<>();
     private long nextTimer;
 
-    private SimulatedJetcd(WorldProcess process, SimulatedGrpc grpc) {
+    private SimulatedJetcd(WorldProcess process, SimulatedGrpc grpc, boolean callsOnEventLoop) {
         this.process = process;
         this.grpc = grpc;
+        this.callsOnEventLoop = callsOnEventLoop;
     }
 
     @SuppressWarnings("unchecked") // jetcd keeps each value with its key
@@ -65,9 +67,10 @@ final class SimulatedJetcd {
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("a world knows jetcd 0.8, and this is another", e);
         }
-        Vertx timers = (Vertx) new SimulatedJetcd(process, grpc).proxy(internal("VertxInternal"));
-        if (Stream.of(ClientBuilder.class.getMethods())
-                .anyMatch(method -> method.getName().equals("vertx"))) {
+        // Since 0.8.7, calls go through Vert.x only on request. Otherwise their listeners run on grpc-java's pool.
+        boolean callsOnEventLoop = !builderHas("isUsingVertx") || jetcd.isUsingVertx();
+        Vertx timers = (Vertx) new SimulatedJetcd(process, grpc, callsOnEventLoop).proxy(internal("VertxInternal"));
+        if (builderHas("vertx")) {
             own.vertx(timers);
         } else {
             ((Wire) process).offerVertx(timers); // jetcd 0.8.3 makes its own
@@ -75,6 +78,11 @@ final class SimulatedJetcd {
         grpc.limitInbound(Objects.requireNonNullElse(jetcd.maxInboundMessageSize(), INBOUND_BYTES_MAX));
         ExecutorService threads = Objects.requireNonNullElse(jetcd.executorService(), process.executor());
         return own.target("ip:///127.0.0.1:2379").executorService(new SimulatedExecutor((Wire) process, threads));
+    }
+
+    private static boolean builderHas(String name) {
+        return Stream.of(ClientBuilder.class.getMethods())
+                .anyMatch(method -> method.getName().equals(name));
     }
 
     /** As in Vert.x: the loop that the caller runs on, or else one that stays with the calling thread. */
@@ -107,7 +115,9 @@ final class SimulatedJetcd {
             case "cancelTimer" -> cancel((Long) arguments[0]);
             case "close" -> close();
             case "getOrCreateContext" -> {
-                grpc.runOn(eventLoop());
+                if (callsOnEventLoop) {
+                    grpc.runOn(eventLoop());
+                }
                 yield proxy(internal("ContextInternal"));
             }
             // The channel is built with these, and never uses them: its calls do not reach it.

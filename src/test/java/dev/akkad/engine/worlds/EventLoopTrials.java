@@ -14,6 +14,7 @@ import io.etcd.jetcd.Client;
 import io.etcd.jetcd.ClientBuilder;
 import io.etcd.jetcd.options.WatchOption;
 import io.etcd.jetcd.support.Observers;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -31,18 +32,20 @@ final class EventLoopTrials {
 
     /** Where a program waits for a put. */
     private enum Place {
-        WATCH_LISTENER(true),
-        KEEP_ALIVE_OBSERVER(true),
-        DEPENDENT_STAGE(true),
-        ONLY_THREAD_OF_THE_CLIENTS_EXECUTOR(true),
-        ASYNC_STAGE(false),
-        TASK_STARTED_BY_A_LISTENER(false),
-        LISTENER_OF_ANOTHER_CLIENT(false);
+        WATCH_LISTENER,
+        KEEP_ALIVE_OBSERVER,
+        DEPENDENT_STAGE,
+        ONLY_THREAD_OF_THE_CLIENTS_EXECUTOR,
+        ASYNC_STAGE,
+        TASK_STARTED_BY_A_LISTENER,
+        LISTENER_OF_ANOTHER_CLIENT;
 
-        private final boolean hangs;
-
-        Place(boolean hangs) {
-            this.hangs = hangs;
+        boolean hangs(boolean usesVertx) {
+            return switch (this) {
+                case WATCH_LISTENER, KEEP_ALIVE_OBSERVER, DEPENDENT_STAGE -> usesVertx;
+                case ONLY_THREAD_OF_THE_CLIENTS_EXECUTOR -> true;
+                case ASYNC_STAGE, TASK_STARTED_BY_A_LISTENER, LISTENER_OF_ANOTHER_CLIENT -> false;
+            };
         }
     }
 
@@ -62,7 +65,8 @@ final class EventLoopTrials {
     @EtcdWorlds(seed = 1, set = "members=1 faults=0")
     void aListenerThatWaitsForEverFails(World world) {
         world.process("p", me -> {
-            try (Client client = SimulatedGrpc.connect(me, Client.builder()).build()) {
+            try (Client client =
+                    SimulatedGrpc.connect(me, Client.builder().useVertx()).build()) {
                 CompletableFuture<Object> read = new CompletableFuture<>();
                 inListener(
                         client,
@@ -75,9 +79,12 @@ final class EventLoopTrials {
     private static void check(Function<ClientBuilder, Client> connect) {
         SoftAssertions softly = new SoftAssertions();
         for (Place place : Place.values()) {
-            softly.assertThat(putIn(place, connect))
-                    .as(place.name())
-                    .isEqualTo(place.hangs ? "unanswered, 0 written" : "answered, 1 written");
+            for (boolean usesVertx : List.of(false, true)) {
+                softly.assertThat(putIn(
+                                place, usesVertx, builder -> connect.apply(usesVertx ? builder.useVertx() : builder)))
+                        .as("%s, Vert.x: %s", place, usesVertx)
+                        .isEqualTo(place.hangs(usesVertx) ? "unanswered, 0 written" : "answered, 1 written");
+            }
         }
         softly.assertAll();
         try (Client client = connect.apply(Client.builder().maxInboundMessageSize(1000))) {
@@ -87,7 +94,7 @@ final class EventLoopTrials {
         }
     }
 
-    private static String putIn(Place place, Function<ClientBuilder, Client> connect) {
+    private static String putIn(Place place, boolean usesVertx, Function<ClientBuilder, Client> connect) {
         ExecutorService executor = Executors.newSingleThreadExecutor();
         ClientBuilder builder = Client.builder();
         if (place == Place.ONLY_THREAD_OF_THE_CLIENTS_EXECUTOR) {
@@ -96,13 +103,13 @@ final class EventLoopTrials {
         try (Client client = connect.apply(builder);
                 Client other = connect.apply(Client.builder());
                 Client reader = connect.apply(Client.builder())) {
-            ByteSequence key = ByteSequence.from(place.name(), UTF_8);
+            ByteSequence key = ByteSequence.from(place + "/" + usesVertx, UTF_8);
             assertThat(count(client, key) + count(reader, key)).isZero();
             CompletableFuture<String> outcome = new CompletableFuture<>();
             Runnable put = once(() -> outcome.complete(client.getKVClient()
                             .put(key, key)
                             .thenApply(done -> "answered")
-                            .completeOnTimeout("unanswered", place.hangs ? 1 : 60, SECONDS)
+                            .completeOnTimeout("unanswered", place.hangs(usesVertx) ? 1 : 60, SECONDS)
                             .join()
                     + ", " + count(reader, key) + " written"));
             switch (place) {
