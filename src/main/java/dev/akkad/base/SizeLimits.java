@@ -33,8 +33,8 @@ public record SizeLimits(int entryBytesMax) {
     /** Beside its largest entry, a payload may hold a batch and the encoding of both. */
     private static final int PAYLOAD_OVERHEAD_BYTES = 2 * BATCH_BYTES;
 
-    /** Of the releases that announce no limit, and of Artery: payloads of 32 MiB. */
-    public static final SizeLimits FORMER = new SizeLimits((32 << 20) - PAYLOAD_OVERHEAD_BYTES);
+    /** What a peer is taken to accept until it has announced its limit: payloads of 32 MiB. */
+    public static final SizeLimits ASSUMED = new SizeLimits((32 << 20) - PAYLOAD_OVERHEAD_BYTES);
 
     public SizeLimits {
         require(
@@ -43,23 +43,18 @@ public record SizeLimits(int entryBytesMax) {
                 entryBytesMax);
     }
 
-    /** @param entryBytesMax as a peer announced it; 0 = a release that does not */
-    public static SizeLimits announced(int entryBytesMax) {
-        return entryBytesMax == 0 ? FORMER : nearest(entryBytesMax);
-    }
-
     public static SizeLimits nearest(long entryBytesMax) {
         return new SizeLimits((int) Math.max(ENTRY_BYTES_MIN, Math.min(REQUEST_BYTES_MAX, entryBytesMax)));
     }
 
-    /** The largest payload that the member receives. Never below that of former releases, which send without asking. */
+    /** The largest payload that the member receives. It is never below what a peer may have assumed. */
     public int payloadBytesMax() {
-        return Math.max(entryBytesMax, FORMER.entryBytesMax) + PAYLOAD_OVERHEAD_BYTES;
+        return Math.max(entryBytesMax, ASSUMED.entryBytesMax) + PAYLOAD_OVERHEAD_BYTES;
     }
 
     /** What may wait in one lane to a peer that answers. */
     public long queuedBytesMax() {
-        return Math.max(2L * FORMER.payloadBytesMax(), payloadBytesMax());
+        return Math.max(2L * ASSUMED.payloadBytesMax(), payloadBytesMax());
     }
 
     /** For payloads that have arrived in part, from all peers together. */

@@ -11,7 +11,6 @@ import dev.akkad.machine.request.Response.AlarmMember;
 import dev.akkad.machine.request.Response.Standby;
 import dev.akkad.machine.request.StandbyState.Mode;
 import dev.akkad.toolkit.parser.Failure;
-import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.Requests;
 import dev.akkad.wire.Responses;
 import dev.akkad.wire.StandbyMessages;
@@ -77,9 +76,8 @@ record ClusterParty(Cluster cluster, List<Roster.Node> nodes) implements Party<R
             return StandbyMessages.of(cluster.change(
                     StandbyChange.newBuilder().setStateId(from.state().id()).setTransition(transition)));
         } catch (RpcException e) {
-            boolean isUnknown =
-                    e.code() == GrpcCode.INVALID_ARGUMENT || e.text().equals(EtcdError.STANDBY_UNSUPPORTED.text());
-            if (to == Mode.ABORTING && isUnknown) {
+            // A member of 0.3.0 refuses this mode until it has heard from all the others.
+            if (to == Mode.ABORTING && e.text().equals(EtcdError.STANDBY_UNSUPPORTED.text())) {
                 return transition(from, Mode.STANDBY, stateId, peer);
             }
             throw e;

@@ -380,11 +380,6 @@ public final class Machine {
         return keyspace.anySurvives(revision);
     }
 
-    /** Whether a release before {@link Protocol#ABORTING_MODE} computes the same hash; it counts superseded bumps. */
-    public boolean hashesAsFormerReleases() {
-        return keyspace.bumps() < 2;
-    }
-
     /**
      * Returns {@code Response.HashKv} at {@code revision}, 0 = current. The hashes of recent compactions are
      * cached.
@@ -476,8 +471,8 @@ public final class Machine {
     }
 
     /**
-     * The caller of a request that a member forwards. A former release names none, and is trusted to have authorized
-     * it. Not so before it has published itself: until then it serves from an empty store, with authentication off.
+     * The caller of a request that a member forwards. A member may name itself, but not before it has published
+     * itself: until then it serves from an empty store, with authentication off.
      */
     public Principal forwardedBy(long memberId, Principal named) {
         return named.isSelf() && !isPublished(memberId) ? Principal.NOBODY : named;

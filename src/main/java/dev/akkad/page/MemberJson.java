@@ -38,7 +38,7 @@ final class MemberJson {
                 .put("behind", member.behind());
         if (member.id() != view.self().id()) {
             to.put("heardAt", member.heardAt())
-                    .put("older", member.isOlder())
+                    .put("tooOld", member.isTooOld())
                     .put("roundTripMicros", member.roundTripMicros());
         }
         MemberReport report = member.report();
@@ -60,22 +60,18 @@ final class MemberJson {
                 .put("page", report.pageUrl());
         report.lastTerms().forEach(to.putArray("terms")::add);
         report.heard().stream().map(view::name).forEach(to.putArray("hears")::add);
-        if (!report.version().isEmpty()) {
-            to.put("version", report.version())
-                    .put("priority", report.priority())
-                    .put("reads", report.readsPerSecond())
-                    .put("watchers", report.watchers());
-        }
-        if (report.complete()) {
-            to.put("uptime", report.uptimeMillis())
-                    .put("calls", report.callsPerSecond())
-                    .put("errors", report.errorsPerSecond())
-                    .put("latencyMicros", report.latencyMicros())
-                    .put("medianMicros", report.medianMicros())
-                    .put("p99Micros", report.p99Micros())
-                    .put("keys", report.keys())
-                    .put("live", liveBytes(report));
-        }
+        to.put("version", report.version())
+                .put("priority", report.priority())
+                .put("reads", report.readsPerSecond())
+                .put("watchers", report.watchers())
+                .put("uptime", report.uptimeMillis())
+                .put("calls", report.callsPerSecond())
+                .put("errors", report.errorsPerSecond())
+                .put("latencyMicros", report.latencyMicros())
+                .put("medianMicros", report.medianMicros())
+                .put("p99Micros", report.p99Micros())
+                .put("keys", report.keys())
+                .put("live", liveBytes(report));
     }
 
     /** A write counts as live before it reaches the store. */

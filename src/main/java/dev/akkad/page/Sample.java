@@ -25,11 +25,11 @@ record Sample(
         long sizeBytes,
         long liveBytes,
         List<Load> loads) {
-    /** Null leaves a gap in a chart: nothing was timed, or an older release does not tell. */
+    /** Null leaves a gap in a chart, where nothing was timed. */
     record Load(
             String member,
-            @Nullable Long calls,
-            @Nullable Long errors,
+            long calls,
+            long errors,
             @Nullable Long latencyMicros,
             @Nullable Long syncMicros,
             @Nullable Long medianMicros,
@@ -38,8 +38,8 @@ record Sample(
             MemberReport report = Objects.requireNonNull(member.report());
             return new Load(
                     member.name(),
-                    report.complete() ? report.callsPerSecond() : null,
-                    report.complete() ? report.errorsPerSecond() : null,
+                    report.callsPerSecond(),
+                    report.errorsPerSecond(),
                     report.latencyMicros() > 0 ? report.latencyMicros() : null,
                     report.syncMicros() > 0 ? report.syncMicros() : null,
                     report.medianMicros() > 0 ? report.medianMicros() : null,

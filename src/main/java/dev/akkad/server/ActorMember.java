@@ -140,12 +140,11 @@ public final class ActorMember implements RunningMember {
                         || api.listen().stream().anyMatch(ListenAddress::isFront)
                                 && FrontMode.hasServedBefore(directory);
                 boolean isLogEmpty = directory.isUnused();
-                boolean joins = memberSettings.founding().isEmpty();
                 CompletableFuture<MemberSystem> started = new CompletableFuture<>();
                 CompletableFuture<Disqualification> disqualified = new CompletableFuture<>();
                 MemberSystem member = MemberSystem.start(
                         memberSettings,
-                        joins ? remote.withGreeted(Joining.others(settings)) : remote,
+                        remote,
                         settings.peer().isAddressNamed(),
                         directory,
                         lab.portDecorator(),

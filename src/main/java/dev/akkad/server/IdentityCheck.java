@@ -2,7 +2,7 @@ package dev.akkad.server;
 
 import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.port.Probe;
-import dev.akkad.member.remote.ClusterInfo;
+import dev.akkad.member.remote.Roster;
 import dev.akkad.store.directory.Identity;
 import java.util.Collections;
 import java.util.List;
@@ -18,15 +18,15 @@ import java.util.function.Predicate;
  */
 record IdentityCheck(Identity self, boolean isLogEmpty, List<String> ownUrls, List<List<String>> peers) {
     /** @param member the record in {@code roster} whose place this process cannot take */
-    record Conflict(String reason, ClusterInfo.Answer roster, MemberRecord member, boolean isDuplicate) {}
+    record Conflict(String reason, Roster roster, MemberRecord member, boolean isDuplicate) {}
 
     Optional<Conflict> conflict(Probe probe) {
-        List<ClusterInfo.Answer> rosters = probe.rosters(peers);
+        List<Roster> rosters = probe.rosters(peers);
         return duplicate(probe, rosters).or(() -> isLogEmpty ? otherCluster(probe, rosters) : Optional.empty());
     }
 
     /** Whether an older process answers as this member at its registered URLs. */
-    static boolean runsElsewhere(Probe probe, ClusterInfo.Answer roster, MemberRecord member) {
+    static boolean runsElsewhere(Probe probe, Roster roster, MemberRecord member) {
         return probe.responder(member.peerUrls())
                 .filter(Probe.Responder::isOlder)
                 .map(Probe.Responder::identity)
@@ -38,12 +38,12 @@ record IdentityCheck(Identity self, boolean isLogEmpty, List<String> ownUrls, Li
      * A member may have moved while its old process still runs. So a majority must agree on its URLs, and nobody may
      * disagree. The other process alone is no evidence: unrelated single members with default flags have equal ids.
      */
-    private Optional<Conflict> duplicate(Probe probe, List<ClusterInfo.Answer> rosters) {
-        List<ClusterInfo.Answer> ours = rosters.stream().filter(this::isOurs).toList();
+    private Optional<Conflict> duplicate(Probe probe, List<Roster> rosters) {
+        List<Roster> ours = rosters.stream().filter(this::isOurs).toList();
         if (ours.isEmpty() || !isMajority(ours.size() + 1)) {
             return Optional.empty();
         }
-        ClusterInfo.Answer roster = ours.get(0);
+        Roster roster = ours.get(0);
         return find(roster, member -> member.id() == self.memberId())
                 .filter(member -> allList(ours, member)
                         && runsElsewhere(probe, roster, member)
@@ -53,19 +53,18 @@ record IdentityCheck(Identity self, boolean isLogEmpty, List<String> ownUrls, Li
     }
 
     /** So many founders serve another cluster with this member's URL that the rest cannot elect a leader. */
-    private Optional<Conflict> otherCluster(Probe probe, List<ClusterInfo.Answer> rosters) {
+    private Optional<Conflict> otherCluster(Probe probe, List<Roster> rosters) {
         Predicate<MemberRecord> isHere = member -> !Collections.disjoint(member.peerUrls(), ownUrls);
-        List<ClusterInfo.Answer> foreign = rosters.stream()
+        List<Roster> foreign = rosters.stream()
                 .filter(roster -> !isOurs(roster)
                         && hasServed(roster)
                         && find(roster, isHere).isPresent())
                 .toList();
-        long clusters =
-                foreign.stream().map(ClusterInfo.Answer::clusterId).distinct().count();
+        long clusters = foreign.stream().map(Roster::clusterId).distinct().count();
         if (clusters != 1 || isMajority(peers.size() + 1 - foreign.size())) {
             return Optional.empty();
         }
-        ClusterInfo.Answer roster = foreign.get(0);
+        Roster roster = foreign.get(0);
         String reason = ("cluster ID mismatch: the other members run cluster %x, but this member was first started"
                         + " with the --initial-cluster and --initial-cluster-token of cluster %x")
                 .formatted(roster.clusterId(), self.clusterId());
@@ -73,7 +72,7 @@ record IdentityCheck(Identity self, boolean isLogEmpty, List<String> ownUrls, Li
                 .map(member -> new Conflict(reason, roster, member, runsElsewhere(probe, roster, member)));
     }
 
-    private boolean isOurs(ClusterInfo.Answer roster) {
+    private boolean isOurs(Roster roster) {
         return roster.clusterId() == self.clusterId();
     }
 
@@ -82,18 +81,18 @@ record IdentityCheck(Identity self, boolean isLogEmpty, List<String> ownUrls, Li
     }
 
     /** Publishing client URLs takes a leader. */
-    private static boolean hasServed(ClusterInfo.Answer roster) {
+    private static boolean hasServed(Roster roster) {
         return find(roster, member -> !member.clientUrls().isEmpty()).isPresent();
     }
 
-    private static boolean allList(List<ClusterInfo.Answer> rosters, MemberRecord member) {
+    private static boolean allList(List<Roster> rosters, MemberRecord member) {
         Predicate<MemberRecord> isSame =
                 other -> other.id() == member.id() && other.peerUrls().equals(member.peerUrls());
         return !rosters.isEmpty()
                 && rosters.stream().allMatch(roster -> find(roster, isSame).isPresent());
     }
 
-    static Optional<MemberRecord> find(ClusterInfo.Answer roster, Predicate<MemberRecord> test) {
+    static Optional<MemberRecord> find(Roster roster, Predicate<MemberRecord> test) {
         return roster.members().stream().filter(test).findFirst();
     }
 }

@@ -2,8 +2,8 @@ package dev.akkad.server;
 
 import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.port.Inquiry;
-import dev.akkad.member.remote.ClusterInfo;
 import dev.akkad.member.remote.RemoteSettings;
+import dev.akkad.member.remote.Roster;
 import dev.akkad.server.config.InitialCluster;
 import dev.akkad.server.config.ServerSettings;
 import dev.akkad.server.flags.EtcdUrl;
@@ -45,7 +45,7 @@ final class Joining {
                         + " retrieve cluster information from the given URLs"));
     }
 
-    private static void advise(ServerSettings settings, RemoteSettings remote, ClusterInfo.Answer roster, long id) {
+    private static void advise(ServerSettings settings, RemoteSettings remote, Roster roster, long id) {
         try {
             Inquiry.withProbe(remote, probe -> Replacement.advise(settings, roster, id, probe));
         } catch (IOException e) {
@@ -70,8 +70,7 @@ final class Joining {
     }
 
     /** The initial cluster must list every member at its peer URL, and this member must not have started before. */
-    static Identity identity(
-            String name, InitialCluster cluster, ClusterInfo.Answer roster, LongConsumer ifBootstrapped) {
+    static Identity identity(String name, InitialCluster cluster, Roster roster, LongConsumer ifBootstrapped) {
         SortedMap<String, MemberRecord> byName = new TreeMap<>();
         String reason = roster.members().size() == cluster.size() ? null : "member count is unequal";
         for (MemberRecord member : roster.members()) {
@@ -111,7 +110,7 @@ final class Joining {
     }
 
     /** As Go prints etcd's cluster. */
-    private static String text(ClusterInfo.Answer roster) {
+    private static String text(Roster roster) {
         List<String> members = new ArrayList<>();
         for (MemberRecord member : roster.members()) {
             members.add("&{ID:" + Long.toHexString(member.id()) + " RaftAttributes:{PeerURLs:" + list(member.peerUrls())

@@ -3,7 +3,7 @@ package dev.akkad.server;
 import dev.akkad.base.Shell;
 import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.port.Probe;
-import dev.akkad.member.remote.ClusterInfo;
+import dev.akkad.member.remote.Roster;
 import dev.akkad.server.config.ServerSettings;
 import dev.akkad.server.flags.EtcdUrl;
 import dev.akkad.store.DataDir;
@@ -25,13 +25,13 @@ final class Replacement {
     private Replacement() {}
 
     /** Blocks to learn whether the member still runs: then it must not be removed. Logs nothing for a non-member. */
-    static void advise(ServerSettings settings, ClusterInfo.Answer roster, long memberId, Probe probe) {
+    static void advise(ServerSettings settings, Roster roster, long memberId, Probe probe) {
         IdentityCheck.find(roster, member -> member.id() == memberId)
                 .ifPresent(
                         member -> advise(settings, roster, member, IdentityCheck.runsElsewhere(probe, roster, member)));
     }
 
-    static void advise(ServerSettings settings, ClusterInfo.Answer roster, MemberRecord member, boolean isDuplicate) {
+    static void advise(ServerSettings settings, Roster roster, MemberRecord member, boolean isDuplicate) {
         List<String> lines = isDuplicate
                 ? linesForDuplicate(roster, member, settings)
                 : lines(roster, member.id(), settings.name(), settings.witnessFile() != null);
@@ -43,7 +43,7 @@ final class Replacement {
     }
 
     /** @param name this member's {@code --name}; the cluster may not know it */
-    static List<String> lines(ClusterInfo.Answer roster, long lost, String name, boolean hasWitness) {
+    static List<String> lines(Roster roster, long lost, String name, boolean hasWitness) {
         MemberRecord old =
                 IdentityCheck.find(roster, member -> member.id() == lost).orElse(null);
         if (old == null) {
@@ -82,7 +82,7 @@ final class Replacement {
     }
 
     /** Adds a learner, because a wrong guess of its URL must not cost the majority. Deletes no data. */
-    static List<String> linesForDuplicate(ClusterInfo.Answer roster, MemberRecord original, ServerSettings settings) {
+    static List<String> linesForDuplicate(Roster roster, MemberRecord original, ServerSettings settings) {
         String name = unused(
                 settings.name(),
                 text -> roster.members().stream()
@@ -122,7 +122,7 @@ final class Replacement {
         return candidate;
     }
 
-    private static String unusedUrl(ClusterInfo.Answer roster, ServerSettings settings) {
+    private static String unusedUrl(Roster roster, ServerSettings settings) {
         List<EtcdUrl> named = settings.peer().isAddressNamed() ? settings.peer().advertiseUrls() : List.of();
         return Stream.concat(named.stream(), settings.peer().listenUrls().stream())
                 .map(url -> url.isWildcard() ? new EtcdUrl(url.scheme(), hostName(), url.port()) : url)

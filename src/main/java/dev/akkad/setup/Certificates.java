@@ -175,7 +175,7 @@ final class Certificates {
         Duration lifetime = givenLifetime.orElse(entryOf(held).lifetime());
         Authority signer = authorities.signerOf(held.credential());
         X509CertificateHolder renewed = signer.renew(held.certificate(), limited(lifetime, signer, held.file()));
-        // Only clients need the public point, and the install of 0.2.0 refuses a member's key file that has changed.
+        // Only clients need the public point.
         if (held.credential() == Credential.CLIENT && draft.exists(held.keyFile())) {
             addPublicPoint(held);
         }

@@ -73,7 +73,7 @@ public final class Installation {
         if (!checks.isOccupied()) {
             services.forget(wantedServices); // nothing can run without settings, so nobody has stopped it on purpose
         } else if (!updater.hasRecords()) {
-            presumeRecords(wanted, name, runsBackup);
+            new Migration.OfHost(folder, host, updater, units, services).run(wanted, name, runsBackup);
         }
 
         updateSettings(wanted);
@@ -94,13 +94,13 @@ public final class Installation {
         services.update(wantedServices, mayStart);
     }
 
-    private static SettingsText forHost(SettingsText settings) {
+    static SettingsText forHost(SettingsText settings) {
         return new SettingsText(settings.text()
                 .replaceFirst("(?m)^data-dir: *['\"]?data\\b['\"]?", "data-dir: /" + DATA)
                 .replaceFirst("(?m)^audit-log: *['\"]?audit.log\\b['\"]?", "audit-log: /var/log/akkad/audit.log"));
     }
 
-    private static boolean runsBackup(Map<String, SettingsText> settings, String name) {
+    static boolean runsBackup(Map<String, SettingsText> settings, String name) {
         SettingsText backup = settings.get(BackupPlan.NAME);
         SettingsText member = settings.get(MemberFile.NAME);
         return backup != null
@@ -109,7 +109,7 @@ public final class Installation {
                         || member.orEmpty("backup-member").equals(name));
     }
 
-    private static String targetIn(SettingsText backup) throws IOException {
+    static String targetIn(SettingsText backup) throws IOException {
         String target = backup.orEmpty("target");
         if (target.isEmpty()) {
             throw new IOException("backup.yml names no directory or bucket as its target");
@@ -117,33 +117,6 @@ public final class Installation {
         return target.contains(":/") || target.startsWith("/")
                 ? target
                 : Path.of("/" + SETTINGS, target).normalize().toString();
-    }
-
-    /** Release 0.2.0 kept no records. It has copied what the folder held then, and has started the services. */
-    private void presumeRecords(Contents wanted, String name, boolean runsBackup) throws IOException {
-        Contents original = new Contents();
-        for (String file : folder.filesIn(Folders.ORIGINAL)) {
-            if (file.equals(MemberFile.NAME) || file.equals(BackupPlan.NAME)) {
-                SettingsText text = SettingsText.read(folder, Folders.ORIGINAL + file);
-                original.settings().put(file, file.equals(MemberFile.NAME) ? forHost(text) : text);
-            } else {
-                host.write(WRITTEN + file, folder.read(Folders.ORIGINAL + file));
-            }
-        }
-        if (original.settings().isEmpty()) {
-            original.settings().putAll(wanted.settings());
-        }
-        updater.presume(original);
-        updater.presumeLists(wanted);
-        boolean ranBackup = runsBackup(original.settings(), name);
-        String target = ranBackup ? targetIn(updater.writtenSettings(BackupPlan.NAME)) : "";
-        units.presume(new Contents(Map.of(), Units.filesOfRelease020(target)));
-        if (host.exists(Units.MEMBER_DROP_IN)) {
-            services.noteStarted(Units.MEMBER);
-            if ((ranBackup || runsBackup) && host.text(Units.BACKUP_VARIABLES).contains(Units.BACKUP_TARGET)) {
-                services.noteStarted(Units.BACKUP);
-            }
-        }
     }
 
     private void updateSettings(Contents wanted) throws IOException, InterruptedException {

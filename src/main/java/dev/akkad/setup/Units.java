@@ -53,14 +53,6 @@ final class Units {
             ReadWritePaths=%s
             """;
 
-    private static final String BACKUP_TEXT_OF_020 = """
-            [Unit]
-            RequiresMountsFor=%s
-
-            [Service]
-            ReadWritePaths=%<s
-            """;
-
     private Units() {}
 
     /**
@@ -82,13 +74,6 @@ final class Units {
         return files;
     }
 
-    /** That release kept no records, so only this tells its files from edited ones. */
-    static Map<String, byte[]> filesOfRelease020(String target) {
-        Map<String, byte[]> files = files(target, "");
-        files.replace(BACKUP_DROP_IN, BACKUP_TEXT_OF_020.formatted(word(target)).getBytes(UTF_8));
-        return files;
-    }
-
     private static String sandboxFor(Path witness) {
         return WITNESS_TEXT.formatted(SYSTEM_TREES.stream()
                 .filter(tree -> !witness.normalize().startsWith(tree))
@@ -96,7 +81,7 @@ final class Units {
                 .collect(Collectors.joining(" ")));
     }
 
-    private static String word(String text) {
+    static String word(String text) {
         return quoted(text).replace("%", "%%");
     }
 

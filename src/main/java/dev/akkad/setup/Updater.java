@@ -4,7 +4,6 @@ import dev.akkad.store.SnapshotFile;
 import java.io.IOException;
 import java.util.HexFormat;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -45,25 +44,6 @@ record Updater(Draft draft, String folder, String records, Consumer<String> repo
         for (Map.Entry<String, byte[]> file : contents.files().entrySet()) {
             draft.write(records + file.getKey(), digest(file.getValue()));
         }
-    }
-
-    /** Release 0.2.0 had the lists of members updated by hand, so one that names only known members is no edit. */
-    void presumeLists(Contents wanted) throws IOException {
-        for (Map.Entry<String, SettingsText> file : wanted.settings().entrySet()) {
-            String key = file.getKey().equals(MemberFile.NAME) ? "initial-cluster" : "endpoints";
-            SettingsText written = writtenSettings(file.getKey());
-            SettingsText present = SettingsText.read(draft, folder + file.getKey());
-            if (namesOnly(written.orEmpty(key) + "," + file.getValue().orEmpty(key), present.orEmpty(key))) {
-                draft.write(
-                        records + file.getKey(),
-                        written.with(key, present.value(key)).text());
-            }
-        }
-    }
-
-    /** Whether a list with commas has entries, and only known ones. */
-    static boolean namesOnly(String known, String list) {
-        return !list.isEmpty() && List.of(known.split(",", -1)).containsAll(List.of(list.split(",", -1)));
     }
 
     /** The digest that was last recorded for a file; null if none was. */

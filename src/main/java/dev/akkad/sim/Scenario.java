@@ -150,14 +150,8 @@ public enum Scenario {
     /** Any actor, helpers included, throws at a random message. */
     ANY_ACTOR("strike=200 watchers=4 leases=4 disconnect=20 compact-millis=300 snapshot-entries=100 catch-up-entries=10"
             + " blackhole=10 hand-over=10 read-percent=60"),
-    /** Members of two releases replace Artery's actor system while clients wait. */
-    REBUILT("rebuild=120 disk-stall=40 disk-full=40 watchers=4 leases=4 disconnect=60 kill-watch-sessions=20"
-            + " compact-millis=300 hand-over=10 snapshot-entries=100 catch-up-entries=10 read-percent=60"
-            + " former-percent=50"),
     /** A firewall forgets the connections of a link that it had cut. */
     FIREWALL("freeze-percent=100 isolate-leader=40", Defect.SILENT_CONNECTION_KEPT),
-    /** Members of two releases, which change with every restart. */
-    ROLLING_UPGRADE("former-percent=50 crash=30", Defect.FORMER_RELEASE_NOT_SERVED),
     /** Only the leader's disk is faulty: it hangs. */
     HANGING_LEADER("minority=1 seconds=5", Defect.HANGING_DISK_LEADS),
     /** The leader's store refuses writes, while its journal works and its log fills. */

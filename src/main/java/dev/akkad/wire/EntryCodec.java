@@ -111,12 +111,10 @@ public final class EntryCodec {
     /**
      * Whether every member will be able to decode an entry. Check before proposing: an undecodable committed entry
      * would block every member forever. A put is always readable.
-     *
-     * @param byFirstRelease whether some member may run the first release
      */
-    public static boolean isReadable(Bytes payload, boolean byFirstRelease) {
+    public static boolean isReadable(Bytes payload) {
         try {
-            decodeAny(payload, byFirstRelease ? Nesting.FIRST_MESSAGES_MAX : Nesting.MESSAGES_MAX);
+            decodeAny(payload, Nesting.MESSAGES_MAX);
             return true;
         } catch (InvalidProtocolBufferException | IllegalArgumentException unreadable) {
             return false;

@@ -11,8 +11,6 @@ import dev.akkad.machine.request.Request;
 final class Nesting {
     /** Two messages per transaction level, plus protobuf's default of 100 for the entry and the innermost level. */
     static final int MESSAGES_MAX = 2 * Request.Txn.LEVELS_MAX + 100;
-    /** The first release's limit for log entries; it accepted deeper requests from clients. */
-    static final int FIRST_MESSAGES_MAX = 100;
 
     private Nesting() {}
 

@@ -9,15 +9,15 @@ import { count, millis, number, optional, size, span, visible } from './text.js'
 export const pageOf = ({ report }) => (report && /^https?:\/\//.test(report.page) ? report.page : '');
 
 /** @param {{member: Member, now: Line}} props */
-function State({ member: { name, heard, heardAt, older, report }, now }) {
+function State({ member: { name, heard, heardAt, tooOld, report }, now }) {
   const role = report?.role;
   if (!heard) {
-    return html`<span class="badge failing">unreachable</span>
+    return html`<span class="badge failing">${tooOld ? 'release too old' : 'unreachable'}</span>
       <small>${heardAt ? `seen ${span(now.at - heardAt)} ago` : 'never seen'}</small>
       ${role && html`<small>was ${role}</small>`}`;
   }
   const findings = now.findings.filter(({ severity, members }) => severity !== 'good' && members.includes(name));
-  return html`${older ? html`<span class="badge">older release</span>` : html`<${Role} role=${role} />`}
+  return html`<${Role} role=${role} />
     ${findings.map(({ severity, title }) => html`<small class=${severity}>${title}</small>`)}`;
 }
 

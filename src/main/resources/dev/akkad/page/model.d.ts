@@ -12,7 +12,7 @@ export interface Finding {
   members: string[];
 }
 
-/** A member's last report, however old. An older release sends fewer figures. */
+/** A member's last report, however old. */
 export interface Report {
   age: number;
   role: string;
@@ -47,7 +47,7 @@ export interface Member {
   heard: boolean;
   heardAt?: number;
   /** Its release sends no reports. */
-  older?: boolean;
+  tooOld?: boolean;
   /** Its report is of the last two rounds. */
   fresh: boolean;
   roundTripMicros?: number;

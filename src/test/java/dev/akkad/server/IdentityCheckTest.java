@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.link.Greeting;
 import dev.akkad.member.port.Probe;
-import dev.akkad.member.remote.ClusterInfo;
+import dev.akkad.member.remote.Roster;
 import dev.akkad.store.directory.Identity;
 import java.util.HashMap;
 import java.util.List;
@@ -19,7 +19,7 @@ final class IdentityCheckTest {
     private static final long OURS = 7;
     private static final long OTHER = 8;
 
-    private final Map<String, ClusterInfo.Answer> rosters = new HashMap<>();
+    private final Map<String, Roster> rosters = new HashMap<>();
     private final Map<String, Probe.Responder> responders = new HashMap<>();
     private final Probe probe = new Probe() {
         @Override
@@ -28,7 +28,7 @@ final class IdentityCheckTest {
         }
 
         @Override
-        public List<ClusterInfo.Answer> rosters(List<List<String>> peers) {
+        public List<Roster> rosters(List<List<String>> peers) {
             return peers.stream()
                     .flatMap(urls -> Stream.ofNullable(rosters.get(urls.get(0))))
                     .toList();
@@ -37,7 +37,7 @@ final class IdentityCheckTest {
 
     private void listedAt(String url, long cluster, String... by) {
         MemberRecord member = new MemberRecord(1, "m1", List.of(url), List.of("client"), false);
-        Stream.of(by).forEach(peer -> rosters.put(peer, new ClusterInfo.Answer(cluster, List.of(member))));
+        Stream.of(by).forEach(peer -> rosters.put(peer, new Roster(cluster, List.of(member))));
     }
 
     private void runsAt(String url, long cluster, long member, boolean isOlder) {
@@ -115,8 +115,7 @@ final class IdentityCheckTest {
     void aClusterThatLacksItsUrlOrNeverServedEndsNoFounder() {
         listedAt("z", OTHER, "b");
         assertThat(verdict(true, "b")).isEqualTo("stays");
-        rosters.put(
-                "b", new ClusterInfo.Answer(OTHER, List.of(new MemberRecord(1, "m1", List.of("a"), List.of(), false))));
+        rosters.put("b", new Roster(OTHER, List.of(new MemberRecord(1, "m1", List.of("a"), List.of(), false))));
         assertThat(verdict(true, "b")).isEqualTo("stays");
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.machine.request.MemberRecord;
-import dev.akkad.member.remote.ClusterInfo;
+import dev.akkad.member.remote.Roster;
 import dev.akkad.server.config.InitialCluster;
 import dev.akkad.server.flags.StartupException;
 import dev.akkad.store.directory.Identity;
@@ -18,8 +18,7 @@ class JoiningTest {
     private static final MemberRecord NEW = new MemberRecord(0xb2, "", List.of("http://h:2"), List.of(), true);
 
     private static Identity join(String cluster, MemberRecord... members) {
-        return Joining.identity(
-                "m2", InitialCluster.parse(cluster), new ClusterInfo.Answer(0xc3, List.of(members)), id -> {});
+        return Joining.identity("m2", InitialCluster.parse(cluster), new Roster(0xc3, List.of(members)), id -> {});
     }
 
     @Test

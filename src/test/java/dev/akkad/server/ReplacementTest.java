@@ -3,7 +3,7 @@ package dev.akkad.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.machine.request.MemberRecord;
-import dev.akkad.member.remote.ClusterInfo;
+import dev.akkad.member.remote.Roster;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -15,8 +15,8 @@ final class ReplacementTest {
 
     @Test
     void theCommandsNameTheOthersTheMemberAndItsAddress() {
-        ClusterInfo.Answer roster = new ClusterInfo.Answer(
-                1, List.of(member(0xa1, "m1", false), member(0xa2, "m2", false), member(0xa3, "", false)));
+        Roster roster =
+                new Roster(1, List.of(member(0xa1, "m1", false), member(0xa2, "m2", false), member(0xa3, "", false)));
 
         assertThat(Replacement.lines(roster, 0xa2, "m2", false))
                 .hasSize(4)
@@ -29,22 +29,21 @@ final class ReplacementTest {
 
     @Test
     void aLearnerComesBackAsOne() {
-        ClusterInfo.Answer roster = new ClusterInfo.Answer(1, List.of(member(1, "m1", false), member(2, "m2", true)));
+        Roster roster = new Roster(1, List.of(member(1, "m1", false), member(2, "m2", true)));
 
         assertThat(Replacement.lines(roster, 2, "m2", false).get(2)).endsWith(" --learner");
     }
 
     @Test
     void oneOfTwoVotersCannotBeRemoved() {
-        ClusterInfo.Answer roster = new ClusterInfo.Answer(1, List.of(member(1, "m1", false), member(2, "m2", false)));
+        Roster roster = new Roster(1, List.of(member(1, "m1", false), member(2, "m2", false)));
 
         assertThat(Replacement.lines(roster, 2, "m2", false).get(0)).contains("--force-new-cluster");
     }
 
     @Test
     void theCommandsAreQuotedAndGoToVoters() {
-        ClusterInfo.Answer roster = new ClusterInfo.Answer(
-                1, List.of(member(1, "m1", false), member(2, "m2", true), member(3, "m3", true)));
+        Roster roster = new Roster(1, List.of(member(1, "m1", false), member(2, "m2", true), member(3, "m3", true)));
 
         assertThat(Replacement.lines(roster, 2, "m 2", false).get(2))
                 .startsWith("akkadctl --endpoints=http://c1:2379 member add 'm 2' ");
@@ -52,7 +51,7 @@ final class ReplacementTest {
 
     @Test
     void aNonMemberGetsNoCommands() {
-        assertThat(Replacement.lines(new ClusterInfo.Answer(1, List.of(member(1, "m1", false))), 2, "m2", false))
+        assertThat(Replacement.lines(new Roster(1, List.of(member(1, "m1", false))), 2, "m2", false))
                 .isEmpty();
     }
 }

@@ -230,8 +230,8 @@ final class InstallationTest implements HostSystem {
         host.replace(SETTINGS, "data-dir: data", "data-dir: /var/lib/akkad/data");
         host.replace(SETTINGS, "audit-log: audit.log\n", "client-crl-file: /etc/own.crl\n");
         Draft draft = new Draft(root());
-        for (var file : Units.filesOfRelease020(member.equals("n1") ? "/mnt/backup" : "")
-                .entrySet()) {
+        for (var file :
+                Migration.unitFiles(member.equals("n1") ? "/mnt/backup" : "").entrySet()) {
             draft.write(file.getKey(), file.getValue());
         }
         draft.commit();

@@ -182,15 +182,14 @@ final class EntryCodecTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 49, 50, Request.Txn.LEVELS_MAX})
-    void onlyTheFirstReleaseCannotReadDeepTransactions(int levels) {
+    void deepTransactionsAreRead(int levels) {
         Request txn = new Request.Txn(List.of(), List.of(PUT), List.of());
         for (int level = 1; level < levels; level++) {
             txn = new Request.Txn(List.of(), List.of((Request.Op) txn), List.of());
         }
         Bytes payload = EntryCodec.encode(REQUEST_ID, txn);
 
-        assertThat(EntryCodec.isReadable(payload, false)).isTrue();
-        assertThat(EntryCodec.isReadable(payload, true)).isEqualTo(levels < 50);
+        assertThat(EntryCodec.isReadable(payload)).isTrue();
         assertThat(EntryCodec.decode(payload).request()).isEqualTo(txn);
     }
 

@@ -7,12 +7,9 @@ import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
 import dev.akkad.member.AutopilotStatus;
 import dev.akkad.wire.ByteStrings;
-import dev.akkad.wire.GrpcCode;
-import dev.akkad.wire.GrpcError;
 import dev.akkad.wire.pb.autopilotpb.AutopilotStatusResponse;
 import dev.akkad.wire.pb.autopilotpb.HandOverResponse;
 import dev.akkad.wire.pb.autopilotpb.PauseRequest;
-import java.util.List;
 
 /** {@code autopilotpb.Autopilot}, which etcd does not have. */
 public final class AutopilotCalls {
@@ -28,15 +25,7 @@ public final class AutopilotCalls {
     }
 
     private static void pause(GrpcCall call, boolean isPaused) {
-        List<String> older = call.loop().member().diagnosis().autopilot().olderMembers();
-        if (isPaused && !older.isEmpty()) {
-            call.fail(new GrpcError(
-                    GrpcCode.FAILED_PRECONDITION,
-                    "akkad: an older release ignores the pause; first upgrade " + String.join(", ", older)));
-        } else {
-            call.member()
-                    .submit(new Request.PauseAutopilot(isPaused), call.reply(AutopilotCalls::answer, Response.class));
-        }
+        call.member().submit(new Request.PauseAutopilot(isPaused), call.reply(AutopilotCalls::answer, Response.class));
     }
 
     private static void answer(GrpcCall call, Response unused) {

@@ -51,7 +51,7 @@ public final class CommandTree {
                         SnapshotCommand.SNAPSHOT.or("s"), // unambiguous in etcdctl
                         BackupCommand.BACKUP,
                         StandbyCommands.FOLLOW,
-                        StandbyCommands.STANDBY.or("sta"), // unambiguous in earlier releases
+                        StandbyCommands.STANDBY,
                         LockCommands.LOCK,
                         LockCommands.ELECT,
                         AuthCommands.AUTH.or("aut"), // unambiguous in etcdctl, which has no autopilot

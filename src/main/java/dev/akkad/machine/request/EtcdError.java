@@ -107,6 +107,7 @@ public enum EtcdError {
             "akkad: this cluster is a standby; it serves only serializable reads and watches"),
     CUTTING_OVER(Code.UNAVAILABLE, "akkad: a cut-over is in progress"),
     STANDBY_CHANGED(Code.FAILED_PRECONDITION, "akkad: the cluster's standby state has changed"),
+    /** Only a member of release 0.3.0 sends it. */
     STANDBY_UNSUPPORTED(Code.FAILED_PRECONDITION, "akkad: a member is down, or its release is too old for a cut-over"),
 
     PAIR_NEEDS_LEARNER(

@@ -9,14 +9,9 @@ import java.util.Optional;
  * log, where it never decreases.
  *
  * <p>To add something that an older member cannot read or would apply differently, append a constant that is named
- * after the feature, and check before use:
- *
- * <ul>
- *   <li>before proposing an entry: {@code protocols.allSpeak};
- *   <li>before sending a message: {@code protocols.speaks};
- *   <li>a new last field of an existing message needs no check if it is marked {@code @LaterField}: older members skip
- *       it, and it reads as 0, false or empty when they omit it.
- * </ul>
+ * after the feature, and use it only if {@code PeerProtocols.lowest} includes it. A new last field of an existing
+ * message needs no check if it is marked {@code @LaterField}: older members skip it, and it reads as 0, false or empty
+ * when they omit it.
  */
 public enum Protocol {
     /** The first release, whose members announce no protocol. */
@@ -48,6 +43,9 @@ public enum Protocol {
 
     /** The protocol of this release. */
     public static final Protocol CURRENT = values()[values().length - 1];
+
+    /** The protocol of release 0.3.0. A member refuses a peer that announces an earlier one. */
+    public static final Protocol OLDEST_PEER = PAIR;
 
     /** The key in {@code MachineStore.Bucket.META} of the protocol that all members support. Not in etcd. */
     public static final Bytes RECORD = Bytes.utf8("akkad_protocol");

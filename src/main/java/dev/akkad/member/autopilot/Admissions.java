@@ -97,7 +97,7 @@ public final class Admissions implements JoinHandler, JoinRules.Leader {
         Summons summons = request.summons();
         if (!isAddressee(request)) {
             reply.accept(JoinAnswer.misaddressed(settings.name()));
-        } else if (summons != null && !request.fromOlderRelease()) {
+        } else if (summons != null) {
             summonses.receive(summons, request.signature(), isCertified);
             reply.accept(JoinAnswer.undecided("it has heard the summons"));
         } else if (!isOfThisCluster(request)) {

@@ -9,7 +9,7 @@ import java.util.Objects;
  * @param id see each kind; otherwise 0
  * @param leaderUrls of the leader, who may not be in the asker's flags; may be empty
  * @param reason why the asker must wait, for its log
- * @param from the name of who answers; empty = an older release
+ * @param from the name of who answers
  * @param nonce of who answers, if that is a joiner and the addressee; otherwise 0
  */
 public record JoinAnswer(
@@ -21,12 +21,8 @@ public record JoinAnswer(
         WAS_NEW,
         /** It cannot tell whether the asker's cluster has run. */
         UNDECIDED,
-        /** The cluster has run. An older release names the member whose data the asker has lost. */
+        /** The cluster has run. */
         RUNNING,
-        /** From an older release: the leader is about to add a learner. */
-        ADDING,
-        /** From an older release: autopilot has added the learner with this id, for some process at the asker's URL. */
-        ADDED,
         /** The asker is the member with this id. */
         ADMITTED,
         /** An operator has removed the asker's member, and it is to stay out. */
@@ -39,7 +35,7 @@ public record JoinAnswer(
         Objects.requireNonNull(kind);
         Objects.requireNonNull(reason);
         leaderUrls = List.copyOf(leaderUrls);
-        from = Objects.requireNonNullElse(from, "");
+        Objects.requireNonNull(from);
     }
 
     public static JoinAnswer of(Kind kind, long clusterId, long id) {

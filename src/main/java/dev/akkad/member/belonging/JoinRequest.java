@@ -7,17 +7,17 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a {@code Joiner} asks each peer, in every round. An older release sends only the first six fields.
+ * What a {@code Joiner} asks each peer, in every round.
  *
  * @param token as in {@code AutopilotSettings}
  * @param clusterId the one that its flags would found
  * @param nonce the identity of the disk that it will fill: random, and known to no other process; 0 = it only wants to
  *     know who answers
- * @param lostId the member that its files belong to; 0 = none. A leader of an older release must have named it
+ * @param lostId the member that its files belong to; 0 = none
  * @param to the peer URLs of the addressee
  * @param signature of {@link #claim} with the shared secret; empty = it has none
  * @param summons from a leader, which asks nothing
- * @param backupMember its {@code --backup-member}; empty = none, or an older release
+ * @param backupMember its {@code --backup-member}; empty = none
  */
 public record JoinRequest(
         String name,
@@ -59,13 +59,13 @@ public record JoinRequest(
     public JoinRequest {
         Objects.requireNonNull(name);
         peerUrls = peerUrls.stream().sorted().toList();
-        to = to == null ? List.of() : List.copyOf(to);
-        disk = Objects.requireNonNullElse(disk, Disk.UNKNOWN);
-        signature = Objects.requireNonNullElse(signature, "");
-        backupMember = Objects.requireNonNullElse(backupMember, "");
+        to = List.copyOf(to);
+        Objects.requireNonNull(disk);
+        Objects.requireNonNull(signature);
+        Objects.requireNonNull(backupMember);
     }
 
-    /** An older release takes it for a {@link #probe}. Whoever hears its signature cannot join with it. */
+    /** Whoever hears its signature cannot join with it. */
     public static JoinRequest summoning(String name, AutopilotSettings settings, List<String> to, Summons summons) {
         String signature =
                 settings.secret().map(secret -> secret.sign(summons.claim())).orElse("");
@@ -77,23 +77,19 @@ public record JoinRequest(
         return new JoinRequest(name, settings.peerUrls(), 0, 0, 0, 0, to, Disk.UNKNOWN, "", null, "");
     }
 
-    public boolean fromOlderRelease() {
-        return to.isEmpty();
-    }
-
     /** See {@link #tokenFor}. */
     public boolean hasToken(long own) {
         return token == tokenFor(disk.state(), own);
     }
 
-    /** A leader of an older release would add a removed member again, so it must not recognize that one's token. */
+    /** A removed member sends its token inverted, which the leaders of 0.3.0 expect. */
     public static long tokenFor(State state, long token) {
         return state == State.REMOVED ? ~token : token;
     }
 
-    /** Whether a member with these peer URLs may answer. An older release names no addressee. */
+    /** Whether a member with these peer URLs may answer. */
     public boolean isFor(List<String> urls) {
-        return fromOlderRelease() || !Collections.disjoint(to, urls);
+        return !Collections.disjoint(to, urls);
     }
 
     /** A signature holds for one process at one address, so it is of no use to whoever else hears it. */

@@ -113,7 +113,7 @@ public record JoinRules(AutopilotSettings settings, Cluster cluster, Leader lead
         }
         // A voter may have voted before it could publish itself, so autopilot replaces even one that seems vacant.
         if (old != null && isVacant(old, request) && (old.learner() || !settings.enabled())) {
-            return claim(old, request);
+            return new Dial(old, true);
         }
         return refusal(request, old, hasCredential).<Step>map(Wait::new).orElse(new Dial(old, false));
     }
@@ -144,7 +144,7 @@ public record JoinRules(AutopilotSettings settings, Cluster cluster, Leader lead
         return voters.stream()
                 .filter(voter -> voters.size() == 2 && isVacant(voter, request))
                 .findFirst()
-                .map(voter -> claim(voter, request));
+                .map(voter -> new Dial(voter, true));
     }
 
     /**
@@ -156,10 +156,6 @@ public record JoinRules(AutopilotSettings settings, Cluster cluster, Leader lead
         return hasSameUrls(member, request)
                 && !hasRun
                 && (!MemberIds.isAddedByAutopilot(member.id()) || member.id() == idFor(request));
-    }
-
-    private Step claim(MemberRecord vacant, JoinRequest request) {
-        return request.fromOlderRelease() ? admit(vacant, request) : new Dial(vacant, true);
     }
 
     private Step admit(MemberRecord vacant, JoinRequest request) {
@@ -192,8 +188,6 @@ public record JoinRules(AutopilotSettings settings, Cluster cluster, Leader lead
         boolean isSummoned = request.disk().state() == State.SUPERSEDED && mayBeLoneFounder;
         if (!settings.enabled() && !isSummoned) {
             return Optional.of("it runs without --autopilot; use akkadctl member replace, or member add");
-        } else if (request.fromOlderRelease()) {
-            return Optional.of("it runs an older release than the leader; upgrade it, or use akkadctl member replace");
         } else if (!isKnown && !hasCredential) {
             return Optional.of((old == null ? "a new name" : "a new address") + NEEDS_CREDENTIAL + "add --learner");
         } else if (cluster.hasAuth() && !hasCredential) {

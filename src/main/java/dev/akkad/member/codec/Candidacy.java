@@ -9,6 +9,6 @@ package dev.akkad.member.codec;
  * @param waitMillis how long a voter must be in sync before the next one
  */
 public record Candidacy(int priority, long appliedIndex, long transfers, long transferAgeMillis, long waitMillis) {
-    /** Of a cluster without priorities, or of a former release.  */
+    /** Of a cluster without priorities. */
     public static final Candidacy NONE = new Candidacy(0, 0, 0, 0, 0);
 }

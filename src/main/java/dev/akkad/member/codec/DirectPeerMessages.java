@@ -148,7 +148,6 @@ final class DirectPeerMessages {
         return message;
     }
 
-    /** A former release would load Jackson, on Raft's thread, to skip this field. */
     private static void writeCaller(CborWriter out, Principal caller) {
         if (!caller.equals(Principal.SELF)) {
             out.size(2).bytes(Bytes.utf8(caller.user())).number(caller.authRevision());
@@ -168,7 +167,6 @@ final class DirectPeerMessages {
         out.number(c.transfers()).number(c.transferAgeMillis()).number(c.waitMillis());
     }
 
-    /** There is none until a rolling upgrade is over, so older releases get only what they can skip without Jackson. */
     private static void writeHistory(CborWriter out, long history) {
         if (history != 0) {
             out.number(history);

@@ -29,7 +29,7 @@ final class DirectReports {
         out.text(r.autopilotWait()).number(r.failedGuards()).number(r.roomBytes());
         out.number(r.medianMicros()).number(r.p99Micros()).number(r.heapBytes());
         out.number(r.heapDataBytes()).bool(r.enforcesHeap()).number(r.loginWaitMillis());
-        // Release 0.2.0 would load Jackson to skip the last field, which is a text, and is usually empty.
+        // The last field is usually empty, and is then left out.
         if (!r.fullBudget().isEmpty()) {
             out.text(r.fullBudget());
         }

@@ -20,12 +20,11 @@ import java.util.List;
  * @param heard the peers that answer its pings
  * @param stalls what held it up in the last minute; empty = nothing
  * @param pageUrl empty = it serves no page
- * @param version akkad's; empty = an older release, which sends none of the following fields either
+ * @param version akkad's
  * @param priority {@code --leader-priority}
  * @param replica whether it is a learner with {@code --replica}
  * @param lag entries that it knows to be committed and has not applied
  * @param readsPerSecond the mean since its previous report
- * @param uptimeMillis 0 = an older release, which sends none of the following fields either
  * @param callsPerSecond client calls; like errors and latency, the mean since its previous report
  * @param liveBytes of the current version of every key
  * @param inUseBytes the same with history; the rest of {@code sizeBytes} is compacted and not yet freed
@@ -41,7 +40,7 @@ import java.util.List;
  * @param failedGuards a bit for each {@code Guard}
  * @param roomBytes what its disk can take of tombstones; 0 = it limits no delete
  * @param medianMicros like {@code p99Micros}, of the calls since its previous report
- * @param heapBytes the size of its heap; 0 = an older release
+ * @param heapBytes the size of its heap
  * @param heapDataBytes what the data take of that, by its account
  * @param enforcesHeap whether it refuses writes at the limit of the heap
  * @param loginWaitMillis for how long its oldest login has waited for bcrypt
@@ -127,11 +126,6 @@ public record MemberReport(
     /** For how long it has been on one step of applying or storing entries that are committed. */
     public long busyMillis() {
         return Math.max(applied < committed ? stuckMillis : 0, storeStuckMillis);
-    }
-
-    /** Whether its release sends all that the verdict needs. */
-    public boolean complete() {
-        return uptimeMillis > 0;
     }
 
     public long historyBytes() {

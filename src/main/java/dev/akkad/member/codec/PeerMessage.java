@@ -18,8 +18,7 @@ public sealed interface PeerMessage {
     /**
      * A follower forwards a keep-alive; {@code correlation} comes back.
      *
-     * @param caller the client, whom the leader authorizes; a former release names none, which reads as
-     *     {@link Principal#SELF}
+     * @param caller the client, whom the leader authorizes
      */
     record KeepAliveRequest(
             long correlation, long leaseId, @LaterField Principal caller) implements PeerMessage {}
@@ -41,7 +40,7 @@ public sealed interface PeerMessage {
             boolean keys,
             @LaterField Principal caller) implements PeerMessage {}
 
-    /** The leader refuses the caller of a keep-alive or a TimeToLive. Needs the protocol FORWARDED_CALLERS. */
+    /** The leader refuses the caller of a keep-alive or a TimeToLive. */
     record LeaseCallRefused(long correlation, EtcdError error) implements PeerMessage {}
 
     /** @param leads whether the responder is the leader; if not, the other fields are meaningless */
@@ -53,7 +52,7 @@ public sealed interface PeerMessage {
         }
     }
 
-    /** Asks the leader for a page of its leases, soonest to expire first. Needs the protocol LEASE_ORDER. */
+    /** Asks the leader for a page of its leases, soonest to expire first. */
     record LeaseOrderRequest(long correlation, long skip, int limit) implements PeerMessage {}
 
     /** @param leads whether the responder runs the leases' timers; if not, there are no ids */
@@ -66,7 +65,7 @@ public sealed interface PeerMessage {
      * @param last whether the state is complete with this piece
      * @param checksum CRC-32C of all pieces so far
      * @param tokens with the last piece, the simple tokens that the entries up to {@code index} issued
-     * @param transfer the id of the transfer; 0 = the sender is of a release that never resends
+     * @param transfer the id of the transfer
      * @param attempt from 1; rises each time that the sender goes back to the acknowledged offset
      */
     record SnapshotChunk(
@@ -102,7 +101,7 @@ public sealed interface PeerMessage {
     /**
      * @param revision the responder's current one; at least the requested one if there is a hash
      * @param hash of the keys at the requested revision, computed with {@code compactRevision}
-     * @param stateIndex as requested; 0 = the responder has no hash for it, or is of an older release
+     * @param stateIndex as requested; 0 = the responder has no hash for it
      * @param history as in {@link RaftBatch}
      * @param origin the member whose unconfirmed snapshot the responder holds, or else itself or 0
      */
@@ -174,10 +173,10 @@ public sealed interface PeerMessage {
     /** The receiver was removed from the cluster, and its messages are dropped. */
     record YouAreRemoved() implements PeerMessage {}
 
-    /** The same from a forced history, whose other messages the receiver ignores. An older release drops it. */
+    /** The same from a forced history, whose other messages the receiver ignores. */
     record RemovedByForce(Bytes lineage) implements PeerMessage {}
 
-    /** An encoded {@code PairReport}, which only members with a witness read. Needs the protocol PAIR. */
+    /** An encoded {@code PairReport}, which only members with a witness read. */
     record OfPair(Bytes report) implements PeerMessage {}
 
     /**
@@ -214,16 +213,16 @@ public sealed interface PeerMessage {
         }
     }
 
-    /** Asks for a report now: somebody looks at the sender's page, or one is overdue. Needs the protocol REPORTS. */
+    /** Asks for a report now: somebody looks at the sender's page, or one is overdue. */
     record ReportRequest() implements PeerMessage {}
 
-    /** From the protocol STANDBY on, it is also sent unasked. */
+    /** It is also sent unasked. */
     record ReportResponse(MemberReport report) implements PeerMessage {}
 
     /**
      * The follower has written the chunks before {@code nextOffset}, or rejects the transfer.
      *
-     * @param transfer as in the chunk; 0 = one end is of a release that rejects the transfer at any gap
+     * @param transfer as in the chunk; 0 in the answer to an {@code InstallSnapshot}
      * @param gapIn the attempt of a chunk that arrived beyond {@code nextOffset} and was ignored; 0 = there is no gap
      */
     record SnapshotAck(

@@ -68,7 +68,7 @@ final class ValueCodecs {
     }
 
     /**
-     * For a last field, which is left out for {@link Principal#SELF} as former releases do. The name goes as bytes,
+     * For a last field, which is left out for {@link Principal#SELF}. The name goes as bytes,
      * because Jackson cuts a long text into pieces.
      */
     static final class PrincipalWriter extends StdSerializer<Principal> {

@@ -51,7 +51,7 @@ final class Forcings {
     /** The state machine reports an entry that cannot be read. */
     private static Optional<Lineage> forcingIn(Bytes command) {
         boolean isCandidate =
-                !command.isEmpty() && command.length() <= ENTRY_BYTES_MAX && EntryCodec.isReadable(command, false);
+                !command.isEmpty() && command.length() <= ENTRY_BYTES_MAX && EntryCodec.isReadable(command);
         return isCandidate
                         && EntryCodec.decode(command).request() instanceof Request.SetHistory set
                         && set.step() == Request.SetHistory.Step.FORCE

@@ -72,7 +72,7 @@ final class FoundingCheck {
             timers.cancelAll();
             return next.get();
         }
-        if (!peerState.holdsPayloads() && --asksLeft == 0 && !hasEnoughAnswers()) {
+        if (--asksLeft == 0 && !hasEnoughAnswers()) {
             LOG.warn(
                     "waiting for a majority of the founding members before taking part; no answer from {}",
                     silent.stream().map(Long::toHexString).toList());

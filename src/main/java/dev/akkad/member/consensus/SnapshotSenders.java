@@ -3,7 +3,6 @@ package dev.akkad.member.consensus;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.ActorContext;
-import dev.akkad.machine.request.Protocol;
 import dev.akkad.member.codec.PeerMessage;
 import dev.akkad.member.membership.Replicas;
 import dev.akkad.member.protocol.RaftCommand;
@@ -41,7 +40,7 @@ final class SnapshotSenders {
     /** Before the snapshot is opened, and after a failure, no entries are pinned. */
     private static final long NOTHING = Long.MAX_VALUE;
 
-    /** A follower of a former release does not say that it has lost a snapshot; it only never installs it. */
+    /** A follower that neither installs a snapshot nor says that it has lost it is asked this often. */
     private static final int INSTALLS_MAX = 5;
 
     /** Nobody waits for a receiver that has been silent for this many election timeouts. */
@@ -335,9 +334,6 @@ final class SnapshotSenders {
     /** A follower acknowledges entries while it loads the store, and may yet pause or run out of room for them. */
     private boolean hasLoaded(Transfer transfer, long nowMillis) {
         long sinceMillis = nowMillis - transfer.uninstalledMillis;
-        if (!shared.peerState().protocols.speaks(transfer.to, Protocol.FORWARDED_CALLERS)) {
-            return sinceMillis >= timing.absence().toMillis(); // it never says that it is loading
-        }
         int heartbeatTicks = env.settings().timing().heartbeatTicks();
         boolean hasAnsweredSince =
                 sinceMillis > millis(2L * heartbeatTicks) && raft.silentTicks(transfer.to) <= heartbeatTicks;

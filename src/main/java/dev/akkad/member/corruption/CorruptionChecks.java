@@ -10,13 +10,10 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.machine.request.Outcome;
-import dev.akkad.machine.request.Protocol;
 import dev.akkad.machine.request.Response;
 import dev.akkad.member.ExitReason;
 import dev.akkad.member.Reply;
-import dev.akkad.member.codec.PeerMessage.HashAnswer;
 import dev.akkad.member.codec.PeerMessage.HashQuestion;
-import dev.akkad.member.codec.PeerMessage.HashState;
 import dev.akkad.member.protocol.CheckCommand;
 import dev.akkad.member.protocol.CheckCommand.Answered;
 import dev.akkad.member.protocol.CheckCommand.Asked;
@@ -355,26 +352,12 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
         Comparison of = comparison;
         if (of != null && of.round != null && of.round.unanswered().contains(answered.from())) {
             long now = env.clock().monotonicMillis();
-            HashAnswer answer = answered.answer();
-            of.round.answered(
-                    answered.from(),
-                    isComparable(answered.from())
-                            ? answer
-                            : HashAnswer.ofKeys(answer.correlation(), HashState.UNAVAILABLE, 0, 0, 0),
-                    now);
+            of.round.answered(answered.from(), answered.answer(), now);
             if (of.round.isOver(now)) {
                 over(of, of.round);
             }
         }
         return this;
-    }
-
-    /** During an upgrade, another definition of the hash must not pass for corruption. */
-    private boolean isComparable(long peer) {
-        Machine machine = machineState.opened();
-        return machine == null
-                || machine.hashesAsFormerReleases()
-                || peerState.protocols.speaks(peer, Protocol.ABORTING_MODE);
     }
 
     private void over(Comparison of, HashRound round) {
@@ -542,11 +525,7 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
                     ? compareAsLeaderDoes(asked.question())
                     : this;
         }
-        if (isComparable(asked.from())) {
-            responder.asked(asked);
-        } else {
-            responder.decline(asked);
-        }
+        responder.asked(asked);
         return this;
     }
 

@@ -45,20 +45,18 @@ final class Joiner implements JoinHandler {
 
     private final Pilot.Flags flags;
     private final long nonce;
+    private final long lostId;
     private final String signature;
     private final Witness witness = new Witness();
     private final SortedMap<String, List<String>> peers;
     private final Set<String> unconfirmed;
     private State state;
-    private long lostId;
     private boolean isNoted;
     /** Why this founder keeps all from founding. */
     private Optional<String> veto = Optional.empty();
 
     private boolean hasFoundCluster;
     private int lateRounds;
-    /** A leader of an older release does not know for whom it has added a learner. This is the best guess. */
-    private boolean hasSeenAdding;
 
     /** @param lostId the member that the files belong to; 0 = none, or not known */
     Joiner(Pilot.Flags flags, long nonce, State state, long lostId) {
@@ -141,19 +139,14 @@ final class Joiner implements JoinHandler {
         for (Map.Entry<String, JoinAnswer> each : answers.entrySet()) {
             JoinAnswer answer = each.getValue();
             Kind kind = answer.kind();
-            hasSeenAdding |= kind == Kind.ADDING;
-            boolean isAdmitted = kind == Kind.ADMITTED || kind == Kind.ADDED && hasSeenAdding;
-            if (isAdmitted && isNoted) {
+            if (kind == Kind.ADMITTED && isNoted) {
                 return new Join(answer.clusterId(), answer.id());
             } else if (kind == Kind.DISMISSED || kind == Kind.BLOCKED) {
                 return new GiveUp(kind);
-            } else if (state == State.REMOVED && answer.from().isEmpty()) {
-                return new GiveUp(Kind.DISMISSED); // an older release does not record who has removed a member
             } else if (kind == Kind.NEW || kind == Kind.WAS_NEW || kind == Kind.UNDECIDED) {
                 hear(each.getKey(), answer);
             } else {
                 hasRun = true;
-                lostId = !isAdmitted && answer.id() != 0 ? answer.id() : lostId;
                 follow(answer.leaderUrls());
             }
         }
@@ -216,9 +209,6 @@ final class Joiner implements JoinHandler {
     }
 
     private static String reason(JoinAnswer answer) {
-        if (!answer.reason().isEmpty()) {
-            return answer.reason();
-        }
-        return answer.from().isEmpty() ? "it runs an older release" : "it is new";
+        return answer.reason().isEmpty() ? "it is new" : answer.reason();
     }
 }

@@ -31,8 +31,6 @@ public final class Witness {
     public JoinAnswer testify(JoinRequest request, long clusterId) {
         if (request.clusterId() != clusterId) {
             return JoinAnswer.undecided("it has another --initial-cluster or --initial-cluster-token");
-        } else if (request.fromOlderRelease()) {
-            return JoinAnswer.undecided("it runs a newer release; found the cluster with one release");
         } else if (request.disk().state() != JoinRequest.State.MAY_FOUND) {
             return JoinAnswer.undecided("it is new");
         }

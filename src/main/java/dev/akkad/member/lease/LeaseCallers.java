@@ -4,12 +4,10 @@ import dev.akkad.machine.Machine;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Principal;
 import dev.akkad.machine.request.Privilege;
-import dev.akkad.machine.request.Protocol;
 import dev.akkad.member.codec.PeerMessage;
 import dev.akkad.member.protocol.LeaseCommand;
 import dev.akkad.member.protocol.LeaseCommand.KeepAlive;
 import dev.akkad.member.protocol.LeaseCommand.TimeToLive;
-import dev.akkad.member.state.PeerProtocols;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -23,11 +21,9 @@ final class LeaseCallers {
 
     private LeaseCallers() {}
 
-    static PeerMessage forwarded(LeaseCommand command, long leader, PeerProtocols protocols) {
-        boolean isNamed = !protocols.predates(leader, Protocol.FORWARDED_CALLERS);
+    static PeerMessage forwarded(LeaseCommand command) {
         if (command instanceof KeepAlive call) {
-            return new PeerMessage.KeepAliveRequest(
-                    call.id(), call.leaseId(), isNamed ? call.caller() : Principal.SELF);
+            return new PeerMessage.KeepAliveRequest(call.id(), call.leaseId(), call.caller());
         }
         TimeToLive call = (TimeToLive) command;
         return new PeerMessage.TimeToLiveRequest(call.id(), call.leaseId(), call.keys(), call.caller());

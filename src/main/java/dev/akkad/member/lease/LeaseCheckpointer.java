@@ -7,7 +7,6 @@ import dev.akkad.lease.LeaseClock;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Principal;
-import dev.akkad.machine.request.Protocol;
 import dev.akkad.machine.request.Request;
 import dev.akkad.member.Reply;
 import dev.akkad.member.protocol.LeaseCommand;
@@ -15,7 +14,6 @@ import dev.akkad.member.protocol.RaftCommand;
 import dev.akkad.member.state.InFlight;
 import dev.akkad.member.state.MachineState;
 import dev.akkad.member.state.MemberEnvironment;
-import dev.akkad.member.state.PeerState;
 import dev.akkad.member.state.PendingRequests;
 import dev.akkad.wire.EntryCodec;
 import java.util.ArrayList;
@@ -56,7 +54,6 @@ final class LeaseCheckpointer {
     private final MemberEnvironment env;
     private final MachineState machineState;
     private final InFlight inFlight;
-    private final PeerState peerState;
     private final Kept kept;
     private final ActorRef<LeaseCommand> manager;
     private final ActorRef<RaftCommand> raft;
@@ -71,14 +68,12 @@ final class LeaseCheckpointer {
             MemberEnvironment env,
             MachineState machineState,
             InFlight inFlight,
-            PeerState peerState,
             Kept kept,
             ActorRef<LeaseCommand> manager,
             ActorRef<RaftCommand> raft) {
         this.env = env;
         this.machineState = machineState;
         this.inFlight = inFlight;
-        this.peerState = peerState;
         this.kept = kept;
         this.manager = manager;
         this.raft = raft;
@@ -152,9 +147,7 @@ final class LeaseCheckpointer {
     }
 
     void proposeDue(long seenIndex, LeaseClock clock, long nowMillis) {
-        if (plan == null
-                || !clock.isPromoted()
-                || !peerState.protocols.allSpeak(Protocol.SECOND, machineState.protocol())) {
+        if (plan == null || !clock.isPromoted()) {
             return;
         }
         for (int i = 0; i < ENTRIES_PER_CHECK; i++) {
@@ -166,7 +159,6 @@ final class LeaseCheckpointer {
         }
     }
 
-    /** Proposed even if a member was rolled back to the first release: it ignores the entry, and the others need it. */
     private void clear(List<Long> ids) {
         long id = env.nextId();
         LeaseManager.Cleared cleared = new LeaseManager.Cleared(kept.term, kept.plan.round(), ids);

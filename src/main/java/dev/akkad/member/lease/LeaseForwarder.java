@@ -7,7 +7,6 @@ import dev.akkad.member.protocol.LeaseCommand;
 import dev.akkad.member.protocol.LeaseCommand.KeepAlive;
 import dev.akkad.member.protocol.LeaseCommand.TimeToLive;
 import dev.akkad.member.state.InFlight;
-import dev.akkad.member.state.PeerProtocols;
 import dev.akkad.member.state.RaftState;
 import java.util.List;
 import java.util.SortedMap;
@@ -21,7 +20,6 @@ final class LeaseForwarder {
     private final long self;
     private final RaftState raftState;
     private final InFlight inFlight;
-    private final PeerProtocols protocols;
     private final LeaseMessages messages;
     private final LeaseReplies replies;
     private final SortedMap<Long, LeaseCommand> unanswered;
@@ -30,7 +28,6 @@ final class LeaseForwarder {
         this.self = shared.env().settings().memberId();
         this.raftState = shared.raftState();
         this.inFlight = shared.inFlight();
-        this.protocols = shared.peerState().protocols;
         this.messages = messages;
         this.replies = replies;
         this.unanswered = shared.leaseWork().forwarded;
@@ -40,7 +37,7 @@ final class LeaseForwarder {
         retryLater(command);
         long leader = raftState.view().leader();
         if (leader != 0 && leader != self) {
-            messages.send(leader, LeaseCallers.forwarded(command, leader, protocols));
+            messages.send(leader, LeaseCallers.forwarded(command));
         }
     }
 

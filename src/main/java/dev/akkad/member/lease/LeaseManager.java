@@ -163,8 +163,8 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
         this.raft = raft;
         this.timers = timers;
         this.unfinished = shared.leaseWork();
-        this.checkpoints = new LeaseCheckpointer(
-                env, machineState, inFlight, shared.peerState(), unfinished.checkpoints, context.getSelf(), raft);
+        this.checkpoints =
+                new LeaseCheckpointer(env, machineState, inFlight, unfinished.checkpoints, context.getSelf(), raft);
         this.time = new HeardTime(env.clock().monotonicMillis(), CHECK_INTERVAL.toMillis());
         timers.startTimerWithFixedDelay(Check.INSTANCE, CHECK_INTERVAL);
     }

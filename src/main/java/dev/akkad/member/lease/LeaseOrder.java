@@ -3,7 +3,6 @@ package dev.akkad.member.lease;
 import dev.akkad.lease.LeaseClock;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
-import dev.akkad.machine.request.Protocol;
 import dev.akkad.machine.request.Response;
 import dev.akkad.member.codec.PeerMessage.LeaseOrderRequest;
 import dev.akkad.member.codec.PeerMessage.LeaseOrderResponse;
@@ -28,8 +27,7 @@ final class LeaseOrder {
     void list(ListByExpiry query, LeaseClock clock) {
         LeaseOrderRequest request = new LeaseOrderRequest(query.id(), query.skip(), query.limit());
         long leader = shared.raftState().view().leader();
-        boolean isPeer = leader != 0 && leader != shared.env().settings().memberId();
-        if (isPeer && shared.peerState().protocols.speaks(leader, Protocol.LEASE_ORDER)) {
+        if (leader != 0 && leader != shared.env().settings().memberId()) {
             messages.send(leader, request);
         } else {
             onResponse(page(request, clock));

@@ -6,7 +6,6 @@ import dev.akkad.base.Bytes;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
-import dev.akkad.machine.request.Protocol;
 import dev.akkad.machine.request.Response;
 import dev.akkad.member.ResponseBudget;
 import dev.akkad.member.codec.PeerMessage;
@@ -15,20 +14,17 @@ import dev.akkad.member.protocol.LeaseCommand.KeepAlive;
 import dev.akkad.member.protocol.LeaseCommand.TimeToLive;
 import dev.akkad.member.state.InFlight;
 import dev.akkad.member.state.MachineState;
-import dev.akkad.member.state.PeerProtocols;
 import java.util.List;
 
 /** Answers a lease call where it came from: a {@link LeaseCallers#LOCAL} client, or the member that forwarded it. */
 final class LeaseReplies {
     private final MachineState machineState;
     private final InFlight inFlight;
-    private final PeerProtocols protocols;
     private final LeaseMessages messages;
 
     LeaseReplies(LeaseManager.Shared shared, LeaseMessages messages) {
         this.machineState = shared.machineState();
         this.inFlight = shared.inFlight();
-        this.protocols = shared.peerState().protocols;
         this.messages = messages;
     }
 
@@ -79,8 +75,6 @@ final class LeaseReplies {
     void refuse(long from, LeaseCommand command, EtcdError refusal) {
         if (from == LOCAL) {
             inFlight.refuse(LeaseWork.idOf(command), refusal);
-        } else if (protocols.predates(from, Protocol.FORWARDED_CALLERS)) {
-            notLeader(from, command); // the only refusal that it can read
         } else {
             messages.send(from, new PeerMessage.LeaseCallRefused(LeaseWork.idOf(command), refusal));
         }

@@ -10,11 +10,9 @@ import dev.akkad.member.remote.PeerTransport.Lane;
 public record Connection(long number, long peer, Lane lane, String url) {
     /** Why a connection ended. */
     public enum Ending {
-        /** Nothing listens there, the name is unknown, or an open connection broke. */
+        /** Nothing listens there, the name is unknown, or the connection was closed or broke. */
         LOST,
         /** The TLS handshake failed, or something other than a member answered. */
-        REFUSED,
-        /** Closed without a greeting, or TLS without our protocol name: a release that only has Artery. */
-        NO_GREETING
+        REFUSED
     }
 }

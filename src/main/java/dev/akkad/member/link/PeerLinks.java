@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which way each payload takes, and when a connection is opened or given up. One thread drives it.
+ * Decides which connection each payload takes, and when a connection is opened or given up. One thread drives it.
  *
  * <ul>
  *   <li>A lane is dialled when it has something to send. The peer's URLs are tried in turn: those in the log, then
@@ -23,10 +23,9 @@ import org.jspecify.annotations.Nullable;
  *       way (thesis 4.1).
  *   <li>A dial that has no greeting after two election time-outs gets a second one beside it, which is replaced as
  *       often. The first may only be slow, so it is kept; whichever is greeted is used.
- *   <li>A peer that does not greet is of a former release. Artery serves it, and it is asked again from time to time.
  *   <li>Payloads carry a ping now and then. A connection that leaves one unanswered for an election time-out is dialled
  *       anew. It stays in use until its successor is greeted, so that a peer that only paused loses nothing.
- *   <li>A payload takes one way, once: it may be lost, but never arrives twice.
+ *   <li>A payload is sent once: it may be lost, but never arrives twice.
  * </ul>
  */
 public final class PeerLinks {
@@ -36,35 +35,32 @@ public final class PeerLinks {
     /** Peers that are known only because they connected. */
     static final int STRANGERS_MAX = 64;
 
-    /** No former release can start in this time after a member has exited. */
+    /** So long after a connection has ended, a dial may still reach the listener of a process that exits. */
     private static final long EXIT_MILLIS = 250;
 
     private static final long NO_PING = Long.MAX_VALUE;
 
     /**
      * @param dialMillis how long a dial may take until the greeting, and how long a payload waits for one
-     * @param askAgainMillis the pause before a peer of a former release is dialled again
      * @param silenceMillis how long a ping may stay unanswered; at least an election time-out
      * @param fastFailover whether an {@link ExitDetector} may suspect peers
      */
-    public record Timing(
-            long electionMillis, long dialMillis, long askAgainMillis, long silenceMillis, boolean fastFailover) {
-        public Timing(long electionMillis, long dialMillis, long askAgainMillis) {
-            this(electionMillis, dialMillis, askAgainMillis, electionMillis, false);
+    public record Timing(long electionMillis, long dialMillis, long silenceMillis, boolean fastFailover) {
+        public Timing(long electionMillis, long dialMillis) {
+            this(electionMillis, dialMillis, electionMillis, false);
         }
 
         public Timing withSilence(long millis) {
-            return new Timing(
-                    electionMillis, dialMillis, askAgainMillis, Math.max(electionMillis, millis), fastFailover);
+            return new Timing(electionMillis, dialMillis, Math.max(electionMillis, millis), fastFailover);
         }
 
         public Timing withFastFailover(boolean isOn) {
-            return new Timing(electionMillis, dialMillis, askAgainMillis, silenceMillis, isOn);
+            return new Timing(electionMillis, dialMillis, silenceMillis, isOn);
         }
 
         /** A young JVM on a busy machine needs seconds for its first TLS handshake. */
         public static Timing of(long electionMillis) {
-            return new Timing(electionMillis, Math.max(5_000, 2 * electionMillis), 10_000);
+            return new Timing(electionMillis, Math.max(5_000, 2 * electionMillis));
         }
 
         /** The interval of {@link PeerLinks#tick}. */
@@ -105,7 +101,6 @@ public final class PeerLinks {
         private long exitingUntilMillis = Long.MIN_VALUE;
 
         private boolean isAbsent;
-        private boolean isFormer;
         private boolean isRemoved;
 
         Peer(long id) {
@@ -220,14 +215,12 @@ public final class PeerLinks {
     public void send(long to, Lane lane, CompositeBytes payload, long nowMillis) {
         Peer peer = peers.get(to);
         if (peer == null || peer.urls.isEmpty()) {
-            wire.sendByArtery(to, lane, payload.joined()); // it may have been heard there
+            wire.dropped(Reason.UNREACHABLE, to, 1);
             return;
         }
         Link link = peer.link(lane);
         if (link.open != null) {
             write(link, link.open, payload, nowMillis);
-        } else if (peer.isFormer) {
-            wire.sendByArtery(to, lane, payload.joined());
         } else {
             link.backlog.add(payload, nowMillis);
             trim(peer, link, nowMillis);
@@ -264,8 +257,7 @@ public final class PeerLinks {
     }
 
     private void dialIfNeeded(Peer peer, Link link, long nowMillis) {
-        boolean asksAgain = peer.isFormer && link.lane == Lane.RAFT && link.open == null && !peer.isRemoved;
-        boolean isNeeded = !link.backlog.isEmpty() || isSilent(link, nowMillis) || asksAgain;
+        boolean isNeeded = !link.backlog.isEmpty() || isSilent(link, nowMillis);
         if (!isNeeded || nowMillis < peer.dialAtMillis) {
             return;
         }
@@ -339,10 +331,9 @@ public final class PeerLinks {
         found(peer, nowMillis);
     }
 
-    /** The peer runs and speaks this protocol: whatever waits for it need not sit out a pause. */
+    /** The peer runs, so whatever waits for it need not sit out a pause. */
     private void found(Peer peer, long nowMillis) {
         peer.isAbsent = false;
-        peer.isFormer = false;
         peer.dialAtMillis = nowMillis;
         if (!peer.urls.isEmpty()) {
             peer.links.values().forEach(link -> dialIfNeeded(peer, link, nowMillis));
@@ -429,28 +420,8 @@ public final class PeerLinks {
             peer.turn = (peer.turn + 1) % peer.urls.size();
         }
         peer.isAbsent = true;
-        peer.isFormer = false;
         peer.dialAtMillis = nowMillis + timing.retryMillis(ending);
-        if (ending == Connection.Ending.NO_GREETING) {
-            serveByArtery(peer, nowMillis);
-        }
         trim(peer, link, nowMillis);
-    }
-
-    /** A peer that cannot be dialled but is heard by Artery may be at an address that only Artery knows. */
-    public void onHeardByArtery(long from, long nowMillis) {
-        Peer peer = peers.get(from);
-        if (peer != null && peer.isAbsent && !peer.isFormer) {
-            serveByArtery(peer, nowMillis);
-        }
-    }
-
-    private void serveByArtery(Peer peer, long nowMillis) {
-        peer.isFormer = true;
-        peer.dialAtMillis = nowMillis + timing.askAgainMillis();
-        for (Link link : peer.links.values()) {
-            link.backlog.drainTo(payload -> wire.sendByArtery(peer.id, link.lane, payload.joined()));
-        }
     }
 
     /** Judges an incoming connection. A removed member is admitted, so that each of its payloads can be answered. */

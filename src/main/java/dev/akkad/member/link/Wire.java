@@ -1,9 +1,7 @@
 package dev.akkad.member.link;
 
-import dev.akkad.base.Bytes;
 import dev.akkad.base.CompositeBytes;
 import dev.akkad.member.meter.Drops;
-import dev.akkad.member.remote.PeerTransport.Lane;
 
 /** The network as {@link PeerLinks} uses it. No method blocks, or calls {@code PeerLinks} before it returns. */
 public interface Wire {
@@ -25,8 +23,6 @@ public interface Wire {
 
     /** The open connection of a peer's RAFT lane was ended by the peer or the network. */
     void disconnected(long peer);
-
-    void sendByArtery(long to, Lane lane, Bytes payload);
 
     /** Payloads were dropped because too much was waiting, or for too long. */
     void dropped(Drops.Reason reason, long peer, int payloads);

@@ -7,7 +7,6 @@ import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.MemberChange;
 import dev.akkad.machine.request.Principal;
 import dev.akkad.machine.request.Privilege;
-import dev.akkad.machine.request.Protocol;
 import dev.akkad.member.codec.PeerMessage;
 import dev.akkad.member.pair.PairRules;
 import dev.akkad.member.protocol.GuardianCommand;
@@ -197,10 +196,8 @@ public final class MemberChanges {
     }
 
     private void refuse(Waiting refused, EtcdError error, long appliedIndex) {
-        boolean isUnknownThere = error == EtcdError.LEARNER_HEAP_TOO_SMALL
-                && peerState.protocols.predates(refused.from(), Protocol.HEAP_ACCOUNT);
-        PeerMessage.ChangeRefused refusal = new PeerMessage.ChangeRefused(
-                refused.asked().id(), isUnknownThere ? EtcdError.LEARNER_NOT_READY : error, appliedIndex);
+        PeerMessage.ChangeRefused refusal =
+                new PeerMessage.ChangeRefused(refused.asked().id(), error, appliedIndex);
         if (refused.from() == env.settings().memberId()) {
             guardian.tell(new GuardianCommand.FromPeer(refused.from(), refusal));
         } else {

@@ -17,7 +17,7 @@ public final class Drops {
 
     /** Those that come with every restart of a peer are no warnings. */
     public enum Reason {
-        TOO_LARGE(Level.WARN, "the receiver has too small a heap for it, or runs a previous release"),
+        TOO_LARGE(Level.WARN, "the receiver has too small a heap for it"),
         QUEUE_FULL(Level.WARN, "the sending buffer is full (overloaded network)"),
         UNREACHABLE(Level.INFO, "the peer cannot be reached"),
         CONNECTION_LOST(Level.INFO, "the connection ended before it was sent"),
@@ -30,6 +30,10 @@ public final class Drops {
                 Level.ERROR,
                 "the peer has the data of another founding or restore; find out with akkadctl status which"
                         + " members have the right data, and stop the others"),
+        OLD_RELEASE(
+                Level.ERROR,
+                "the peer runs a release before 0.3.0, which this one refuses; take every member to 0.3.0 first, or"
+                        + " stop all members and start them on this release"),
         LOG_FULL(Level.WARN, "the log in memory is full, because the store is behind"),
         REPLICA_FULL(Level.WARN, "this replica's disk is full; it catches up when there is space"),
         LEADER_TRANSFER(Level.WARN, "too many proposals wait for the end of a leadership transfer");

@@ -80,8 +80,7 @@ final class Admission {
         }
         long id = env.nextId();
         Bytes payload = EntryCodec.encode(id, principal, request);
-        Optional<EtcdError> refusal =
-                entries.refusal(request, payload, () -> raftState.asVoting(machine.members()), machineState.protocol());
+        Optional<EtcdError> refusal = entries.refusal(request, payload, () -> raftState.asVoting(machine.members()));
         if (refusal.isPresent()) {
             refuse(reply, refusal.get());
             return;

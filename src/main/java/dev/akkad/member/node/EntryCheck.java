@@ -3,10 +3,8 @@ package dev.akkad.member.node;
 import dev.akkad.base.Bytes;
 import dev.akkad.base.LogThrottle;
 import dev.akkad.base.SizeLimits;
-import dev.akkad.machine.request.AuthRequest;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.MemberRecord;
-import dev.akkad.machine.request.Protocol;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.StandbyRequest;
 import dev.akkad.member.state.PeerState;
@@ -22,8 +20,8 @@ import org.slf4j.LoggerFactory;
  * Refuses an entry that a member could not receive or read, before it is proposed: in the log it would stop all
  * later writes.
  *
- * <p>Every member that has announced its limit must take the entry. One that has not been heard may be of a former
- * release, so a majority must remain without it; if need be it gets a snapshot in place of the entry, as a replica
+ * <p>Every member that has announced its limit must take the entry. One that has not been heard may have a small
+ * heap, so a majority must remain without it; if need be it gets a snapshot in place of the entry, as a replica
  * does. Thread-safe.
  */
 final class EntryCheck {
@@ -45,27 +43,16 @@ final class EntryCheck {
         this.clock = clock;
     }
 
-    /** @param agreed the protocol that the log records */
-    Optional<EtcdError> refusal(Request request, Bytes entry, Supplier<List<MemberRecord>> members, Protocol agreed) {
+    Optional<EtcdError> refusal(Request request, Bytes entry, Supplier<List<MemberRecord>> members) {
         if (request instanceof StandbyRequest) {
-            Protocol needed = request instanceof StandbyRequest.Transition move ? move.protocol() : Protocol.STANDBY;
-            return agreed.includes(needed) || allHaveReported(members.get(), needed)
-                    ? refusalOfSize(entry.length(), requestBytesMax + REPLAY_OVERHEAD_BYTES, members)
-                    : Optional.of(EtcdError.STANDBY_UNSUPPORTED);
+            return refusalOfSize(entry.length(), requestBytesMax + REPLAY_OVERHEAD_BYTES, members);
         }
         Optional<EtcdError> tooLarge = refusalOfSize(entry.length(), members);
         if (tooLarge.isPresent() || isFlat(request)) {
             return tooLarge;
         }
-        if (!EntryCodec.isReadable(entry, !peers.protocols.allSpeak(Protocol.SECOND, agreed))) {
-            return Optional.of(EtcdError.TOO_MANY_OPS); // only excessive nesting makes an entry unreadable
-        }
-        if (request instanceof AuthRequest.RoleGrantPermission grant
-                && !grant.permission().type().isKnown()
-                && !allHaveReported(members.get(), Protocol.UNKNOWN_PERMISSIONS)) {
-            return Optional.of(EtcdError.INVALID_AUTH_MANAGEMENT);
-        }
-        return Optional.empty();
+        // Only excessive nesting makes an entry unreadable.
+        return EntryCodec.isReadable(entry) ? Optional.empty() : Optional.of(EtcdError.TOO_MANY_OPS);
     }
 
     /** The frequent writes, which are not worth decoding again. */
@@ -81,10 +68,6 @@ final class EntryCheck {
             }
         }
         return true;
-    }
-
-    private boolean allHaveReported(List<MemberRecord> members, Protocol protocol) {
-        return members.stream().allMatch(other -> other.id() == self || peers.protocols.speaks(other.id(), protocol));
     }
 
     Optional<EtcdError> refusalOfSize(int entryBytes, Supplier<List<MemberRecord>> members) {
@@ -108,12 +91,11 @@ final class EntryCheck {
             Optional<SizeLimits> told = peers.sizes.of(member.id());
             int bytesMax = member.id() == self
                     ? entryBytes
-                    : told.orElse(SizeLimits.FORMER).entryBytesMax();
+                    : told.orElse(SizeLimits.ASSUMED).entryBytesMax();
             if (entryBytes > bytesMax && told.isPresent()) {
                 log(
                         entryBytes,
-                        "member %x takes at most %d bytes; give it a larger heap, or upgrade it"
-                                .formatted(member.id(), bytesMax));
+                        "member %x takes at most %d bytes; give it a larger heap".formatted(member.id(), bytesMax));
                 return Optional.of(EtcdError.REQUEST_TOO_LARGE);
             }
             voters += member.learner() ? 0 : 1;

@@ -61,8 +61,8 @@ final class HeapRoom {
         this.pending = member.inFlight().pending;
     }
 
-    boolean isEnforced(Machine machine) {
-        return env.settings().limits().heap().isEnforced() && voters(machine).areUpgraded();
+    boolean isEnforced() {
+        return env.settings().limits().heap().isEnforced();
     }
 
     private VoterHeaps voters(Machine machine) {
@@ -80,7 +80,7 @@ final class HeapRoom {
         long growthBytes = costs.ofGrowth(request);
         // A request above the usual size is copied more often on its way than a full heap has room for.
         long copyBytes = 3L * Math.max(0, entryBytes - SizeLimits.ENTRY_BYTES_MIN);
-        PeerHeap fullest = KeyBrowser.mayDelete(request) && isEnforced(machine)
+        PeerHeap fullest = KeyBrowser.mayDelete(request) && isEnforced()
                 ? voters(machine).fullest(machine.heap().bytes())
                 : null;
         long room = fullest == null ? Long.MAX_VALUE : deleteRoom(machine, fullest, false);
@@ -104,9 +104,7 @@ final class HeapRoom {
         long inFlight = pending.growthBytes();
         long own = machine.heap().bytes();
         PeerHeap fullest = heaps.fullest(own);
-        if (fullest == null
-                || !heaps.areUpgraded()
-                || !env.settings().limits().heap().isEnforced()) {
+        if (fullest == null || !isEnforced()) {
             return null;
         }
         if (request instanceof StandbyRequest) {

@@ -3,7 +3,6 @@ package dev.akkad.member.node;
 import dev.akkad.lineage.Lineage;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.request.MemberRecord;
-import dev.akkad.machine.request.Protocol;
 import dev.akkad.machine.request.Request;
 import dev.akkad.member.state.MemberEnvironment;
 import dev.akkad.member.state.PeerState;
@@ -51,8 +50,7 @@ final class HistoryProposer {
         if (known == 0 || !isCurrent) {
             inStepMillis = now;
         }
-        boolean isDue =
-                known != 0 ? now - inStepMillis >= MISSED_MILLIS : raftState.leads() && needsNewId(machine, voters);
+        boolean isDue = known != 0 ? now - inStepMillis >= MISSED_MILLIS : raftState.leads() && needsNewId(voters);
         if (!isCurrent || !isDue || now < nextMillis) {
             return Optional.empty();
         }
@@ -71,19 +69,13 @@ final class HistoryProposer {
                 .orElse(0L);
     }
 
-    /** Any majority has a member that knows an earlier id, unless an older release made it skip the entry. */
-    private boolean needsNewId(Machine machine, List<Long> voters) {
+    /** Any majority has a member that knows an earlier id. */
+    private boolean needsNewId(List<Long> voters) {
         long withoutId = voters.stream()
-                .filter(id -> id == env.settings().memberId() || announcesNone(id))
+                .filter(id -> id == env.settings().memberId()
+                        || peerState.histories.of(id).equals(OptionalLong.of(0)))
                 .count();
-        return 2 * withoutId > voters.size()
-                && machine.members().stream()
-                        .noneMatch(member -> peerState.protocols.predates(member.id(), Protocol.HISTORY_ID));
-    }
-
-    private boolean announcesNone(long peer) {
-        return peerState.protocols.speaks(peer, Protocol.HISTORY_ID)
-                && peerState.histories.of(peer).equals(OptionalLong.of(0));
+        return 2 * withoutId > voters.size();
     }
 
     /** A history that is older than the record gets no time, which would make it look young. */

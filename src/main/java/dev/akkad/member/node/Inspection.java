@@ -4,9 +4,7 @@ import dev.akkad.lineage.Lineage;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.browse.KeyBrowser;
 import dev.akkad.machine.request.EtcdError;
-import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.machine.request.Outcome;
-import dev.akkad.machine.request.Protocol;
 import dev.akkad.member.AutopilotStatus;
 import dev.akkad.member.Diagnosis;
 import dev.akkad.member.Member;
@@ -85,11 +83,7 @@ public final class Inspection implements Diagnosis {
                 lineage(),
                 settings().autopilot().enabled(),
                 node.meters().autopilot().isPaused(),
-                settings().reconfiguration().learnersMax(),
-                node.members().stream()
-                        .filter(info -> member.peerState().protocols.predates(info.id(), Protocol.HISTORY_ID))
-                        .map(MemberRecord::name)
-                        .toList());
+                settings().reconfiguration().learnersMax());
     }
 
     /** From the reports at hand; see {@link ReportExchange#askPeers}. */

@@ -220,7 +220,7 @@ public final class MemberReports {
                 /* p99Micros= */ load.percentileMicros(99),
                 /* heapBytes= */ env.heap().plan().heapBytes(),
                 /* heapDataBytes= */ env.heap().dataBytes(),
-                /* enforcesHeap= */ loaded != null && heapRoom.isEnforced(loaded),
+                /* enforcesHeap= */ loaded != null && heapRoom.isEnforced(),
                 /* loginWaitMillis= */ loginWait.getAsLong(),
                 /* fullBudget= */ cut(
                         summary.fullBudget().map(env.heap()::describe).orElse("")));

@@ -15,12 +15,12 @@ import dev.akkad.member.port.PeerPort;
 import dev.akkad.member.port.Probe;
 import dev.akkad.member.protocol.GuardianCommand;
 import dev.akkad.member.recovery.Sighting;
-import dev.akkad.member.remote.ClusterInfo;
 import dev.akkad.member.remote.ClusterNode;
 import dev.akkad.member.remote.OwnAddress;
 import dev.akkad.member.remote.PeerTraffic;
 import dev.akkad.member.remote.RemoteConfig;
 import dev.akkad.member.remote.RemoteSettings;
+import dev.akkad.member.remote.Roster;
 import dev.akkad.member.settings.MemberSettings;
 import dev.akkad.member.state.MemberPorts;
 import dev.akkad.member.supervision.Supervision;
@@ -87,7 +87,6 @@ public final class MemberSystem {
             DataDir directory,
             LevelJournal journal,
             PortDecorator portDecorator,
-            SplittableRandom random,
             BiConsumer<ExitReason, String> fatal)
             throws IOException {
         this.hosted = hosted;
@@ -124,21 +123,15 @@ public final class MemberSystem {
             // On a thread of its own, because whoever notices holds locks that the stop needs.
             directory.onReplacement(reason ->
                     new FreshThread("akkad-replaced").execute(() -> supervision.end(ExitReason.DISK, reason, null)));
-            this.remoting = new Remoting(
-                    member,
-                    peerPort,
-                    ownAddress,
-                    remote,
-                    supervision,
-                    node.exchange::onClusterPayload,
-                    random.nextLong());
+            this.remoting =
+                    new Remoting(member, peerPort, ownAddress, remote, supervision, node.exchange::onClusterPayload);
             this.system =
                     ActorSystem.create(HostedMember.root(), RemoteConfig.SYSTEM, SystemConfig.local(peerPort.thread()));
             hosted.codecThread(codecThread);
             hosted.start(
                     system,
                     portDecorator.journal(disk.journal()),
-                    portDecorator.transport(peerPort.transport(remoting.transport())),
+                    portDecorator.transport(peerPort.transport()),
                     ports,
                     Secrets.random(),
                     supervision);
@@ -210,14 +203,13 @@ public final class MemberSystem {
                 directory.space()::low,
                 clock,
                 new RequestIds(settings.memberId(), clock.wallMillis()),
-                random.split());
+                random);
         hosted.stored(lineage, storedIndex, directory.source());
         prepare.accept(hosted);
         OwnAddress ownAddress = OwnAddress.of(settings.memberId(), storedUrls);
         RemoteSettings first =
                 firstAddress(settings.clusterId(), ownAddress, ownAddress.registered(remote), isAddressNamed);
-        return new MemberSystem(
-                hosted, storedUrls, ownAddress, first, directory, journal, portDecorator, random, fatal);
+        return new MemberSystem(hosted, storedUrls, ownAddress, first, directory, journal, portDecorator, fatal);
     }
 
     private static Map<Long, List<String>> storedPeerUrls(MachineStore store) {
@@ -241,8 +233,7 @@ public final class MemberSystem {
                 .filter(roster -> roster.clusterId() == clusterId)
                 .filter(roster -> own.isListedAt(flags.advertise(), roster.members()))
                 .isPresent();
-        RemoteSettings greeting = flags.withGreeted(peers); // they have quarantined the system that asked
-        return hasMoved ? greeting : own.atStart(greeting, isNamed);
+        return hasMoved ? flags : own.atStart(flags, isNamed);
     }
 
     /** The guardian is never restarted. Its failure terminates the system, and the process must exit too. */
@@ -261,9 +252,9 @@ public final class MemberSystem {
         return node;
     }
 
-    /** Queries {@code others} for the membership; for a member that they have rejected. At most once. */
-    public CompletionStage<ClusterInfo.Answer> askRoster(List<String> others) {
-        return remoting.askRoster(others);
+    /** Queries {@code others} for the membership; for a member that they have rejected. */
+    public CompletionStage<Roster> askRoster(List<String> others) {
+        return peerPort.askMembers(others);
     }
 
     public Probe probe() {
@@ -347,7 +338,6 @@ public final class MemberSystem {
                 })
                 .thenRunAsync(this::awaitLastWrites, new FreshThread("akkad-last-writes"))
                 .thenCompose(done -> Termination.begin(system))
-                // Afterwards, so that Raft's last messages still reach the members of former releases.
                 .thenCompose(done -> remoting.stop())
                 .thenRunAsync(this::release, new FreshThread("akkad-stop"));
     }

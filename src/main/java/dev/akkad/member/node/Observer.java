@@ -98,7 +98,7 @@ final class Observer {
                 isHeard,
                 heard.isPresent() ? toWall(heard.getAsLong()) : 0,
                 heard.isEmpty() && member.peerState().connections.isAwaited(info.id(), monotonic),
-                roundTrip != null && !node.exchange.canReport(info.id()),
+                member.peerState().protocols.isTooOld(info.id()),
                 roundTrip == null ? 0 : TimeUnit.NANOSECONDS.toMicros(roundTrip),
                 received == null ? null : received.report(),
                 age,

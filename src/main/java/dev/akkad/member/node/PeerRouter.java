@@ -33,6 +33,7 @@ final class PeerRouter implements PeerTransport.Receiver {
     private final MemberEnvironment env;
     private final MemberContext member;
     private final PeerState peerState;
+    private final OldPeers oldPeers;
     private final HistoryGuard histories;
     private final ActorRef<PeerProbe.Command> probe;
 
@@ -47,6 +48,7 @@ final class PeerRouter implements PeerTransport.Receiver {
         this.env = member.env();
         this.member = member;
         this.peerState = member.peerState();
+        this.oldPeers = new OldPeers(member);
         this.histories = new HistoryGuard(member, guardian);
         this.probe = probe;
     }
@@ -62,6 +64,9 @@ final class PeerRouter implements PeerTransport.Receiver {
     }
 
     private void route(long from, PeerMessage message) {
+        if (oldPeers.refuses(from, message)) {
+            return;
+        }
         peerState.connections.met(from, env.clock());
         if (message instanceof PeerMessage.RaftBatch batch) {
             List<Message> genuine = new ArrayList<>(batch.messages().size());
@@ -148,7 +153,6 @@ final class PeerRouter implements PeerTransport.Receiver {
     }
 
     private void onAnnouncement(long from, PeerMessage.RoundTrip trip) {
-        peerState.protocols.told(from, trip.protocol());
         peerState.replicas.told(from, trip.replica()); // first, or its size limit would count for a moment
         peerState.sizes.told(from, trip.entryBytesMax());
         member.raftState().stall().told(from, trip.stalled());

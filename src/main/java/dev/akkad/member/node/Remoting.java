@@ -5,11 +5,9 @@ import akka.actor.typed.ActorSystem;
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.request.MemberRecord;
-import dev.akkad.machine.request.Protocol;
 import dev.akkad.member.ExitReason;
 import dev.akkad.member.port.PeerPort;
 import dev.akkad.member.remote.ArteryShutdown;
-import dev.akkad.member.remote.ClusterInfo;
 import dev.akkad.member.remote.ClusterJoiner;
 import dev.akkad.member.remote.ClusterReports;
 import dev.akkad.member.remote.JoinerCommand;
@@ -20,26 +18,19 @@ import dev.akkad.member.remote.QuarantineWatch;
 import dev.akkad.member.remote.RemoteConfig;
 import dev.akkad.member.remote.RemoteListener;
 import dev.akkad.member.remote.RemoteSettings;
-import dev.akkad.member.remote.legacy.ArteryPeerTransport;
-import dev.akkad.member.remote.legacy.ClusterInfoQuery;
-import dev.akkad.member.remote.legacy.ClusterInfoResponder;
-import dev.akkad.member.remote.legacy.DeferredTransport;
 import dev.akkad.member.settings.MemberSettings;
 import dev.akkad.member.supervision.Supervision;
 import dev.akkad.member.system.FreshThread;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,12 +38,12 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs Artery and the member's node of the Akka Cluster, in an actor system of their own. Thread-safe.
  *
- * <p>The system takes a second of processor time to start, and Raft needs it only beside members of former releases. So
- * it starts in the background: when somebody needs it, or in the first quiet period after learning of peers.
+ * <p>The system takes a second of processor time to start, and Raft does not need it. So it starts in the background:
+ * when somebody needs it, or in the first quiet period after learning of peers.
  *
  * <p>A quarantine or a downing is permanent for an actor system, and its address is fixed. So this class replaces the
  * system when it is excluded, when it has terminated, and when the member's address changes. The member's own actors
- * notice nothing, except that messages of a former release's members pause until Artery has connected again.
+ * notice nothing.
  */
 public final class Remoting {
     private static final Logger LOG = LoggerFactory.getLogger(Remoting.class);
@@ -72,11 +63,7 @@ public final class Remoting {
     private final OwnAddress ownAddress;
     private final Supervision supervision;
     private final PeerTransport.Receiver reportReceiver;
-    private final long firstStreamId;
-    private final Predicate<String> arteryReaches;
-    private final DeferredTransport transport;
     private final CompletableFuture<Void> needed = new CompletableFuture<>();
-    private final CompletableFuture<Void> running = new CompletableFuture<>();
     private final CompletableFuture<Void> knowsPeers = new CompletableFuture<>();
     private final CountDownLatch stopped = new CountDownLatch(1);
 
@@ -96,8 +83,7 @@ public final class Remoting {
             OwnAddress ownAddress,
             RemoteSettings settings,
             Supervision supervision,
-            PeerTransport.Receiver reportReceiver,
-            long firstStreamId) {
+            PeerTransport.Receiver reportReceiver) {
         this.member = member;
         this.self = member.env().settings();
         this.port = port;
@@ -105,11 +91,7 @@ public final class Remoting {
         this.settings = settings;
         this.supervision = supervision;
         this.reportReceiver = reportReceiver;
-        this.firstStreamId = firstStreamId;
-        this.arteryReaches = url -> ownAddress.registered(settings).arteryReaches(url);
-        this.transport = new DeferredTransport(port.traffic(), this::start);
         RemoteConfig.requireOwnFraming();
-        member.peerState().holdsPayloadsWhile(transport::isHolding);
         port.advertise(settings);
         port.onArteryAwaited(this::start);
         port.show(this::appliedMembers, this::clusterVersion);
@@ -127,7 +109,6 @@ public final class Remoting {
     private final class Incarnation implements RemoteListener {
         private final ActorSystem<?> system;
         private final RemoteSettings settings;
-        private final ArteryPeerTransport artery;
         private final ActorRef<JoinerCommand> joiner;
         private final ClusterReports reports;
         private volatile boolean isHeard;
@@ -136,23 +117,15 @@ public final class Remoting {
         Incarnation(ActorSystem<?> system, RemoteSettings settings, @Nullable Incarnation previous) {
             this.system = system;
             this.settings = settings;
-            if (previous == null) {
-                this.artery = ArteryPeerTransport.start(
-                        system,
-                        supervision,
-                        port.traffic(),
-                        self.clusterId(),
-                        self.memberId(),
-                        firstStreamId,
-                        arteryReaches);
-            } else {
-                this.artery = previous.artery;
-                artery.moveTo(system);
-            }
             // The probes also show whether the address works, which must be known before the other is tried.
             int patientRounds = previous == null && settings.otherwise() == null ? PATIENT_ROUNDS : 0;
-            ClusterInfoResponder.start(system, supervision, self.clusterId(), Remoting.this::appliedMembers);
-            this.reports = ClusterReports.start(system, supervision, self.clusterId(), self.memberId(), reportReceiver);
+            this.reports = ClusterReports.start(
+                    system,
+                    supervision,
+                    self.clusterId(),
+                    self.memberId(),
+                    reportReceiver,
+                    new OldPeers(member)::onArteryPayload);
             QuarantineWatch.start(system, supervision, this);
             this.joiner = ClusterJoiner.start(
                     system,
@@ -182,11 +155,6 @@ public final class Remoting {
         }
     }
 
-    /** Reaches the members of former releases, through whichever system is current. */
-    PeerTransport transport() {
-        return transport;
-    }
-
     /** Empty until the first system has started. */
     Optional<ActorSystem<?>> system() {
         return Optional.ofNullable(current).map(incarnation -> incarnation.system);
@@ -196,19 +164,6 @@ public final class Remoting {
     boolean offerReport(long to, Bytes payload) {
         Incarnation incarnation = current;
         return incarnation != null && !incarnation.isExcluded && incarnation.reports.offer(to, payload);
-    }
-
-    CompletionStage<ClusterInfo.Answer> askRoster(List<String> peerUrls) {
-        CompletableFuture<ClusterInfo.Answer> answer = port.askMembers(peerUrls);
-        start();
-        var unused = running.thenRun(() -> {
-            synchronized (this) {
-                Incarnation asking = Objects.requireNonNull(current);
-                ClusterInfoQuery.ask(asking.system, asking.settings.advertise(), settings.arteryAddresses(peerUrls))
-                        .thenAccept(answer::complete);
-            }
-        });
-        return answer;
     }
 
     private String clusterVersion() {
@@ -253,7 +208,7 @@ public final class Remoting {
                 // Akka would go on dialling that node in the old scheme.
                 current.rebuildNeeded("the scheme of a peer URL has changed");
             }
-        } else if (settings.otherwise() != null || !settings.greeted().isEmpty()) {
+        } else if (settings.otherwise() != null) {
             start();
         } else if (after.size() > 1) {
             new QuietPeriod(this::appliedIndex, AFTER_QUIET_INTERVAL).thenRun(this::start);
@@ -306,7 +261,6 @@ public final class Remoting {
                 .thenRunAsync(() -> next.rebuildNeeded("its actor system has terminated"), Runnable::run);
         port.relayTo(next.system);
         port.advertise(ownAddress.registered(next.settings));
-        next.settings.greeted().forEach(next.artery::greet);
         tellMembers(next);
         next.joiner.tell(leader);
         PeerAddress other = next.settings.otherwise();
@@ -352,8 +306,7 @@ public final class Remoting {
 
     /** The settings of the next system; null if none is needed, which ends the replacing thread. */
     private synchronized @Nullable RemoteSettings due() {
-        // A member that exits may still need its first system, for askRoster.
-        isReplacing = isOutdated() && (current == null ? stopped.getCount() > 0 : !isStopping());
+        isReplacing = isOutdated() && !isStopping();
         return isReplacing ? settings : null;
     }
 
@@ -372,30 +325,17 @@ public final class Remoting {
         }
     }
 
-    /** A peer that has announced no protocol may be of the first release. */
-    private synchronized boolean mayCarryRaft() {
-        return members.isEmpty()
-                || members.stream()
-                        .map(MemberRecord::id)
-                        .anyMatch(id -> id != self.memberId()
-                                && !member.peerState().protocols.speaks(id, Protocol.SECOND));
-    }
-
-    /** The new system starts first, so that payloads wait in its queues while the old one flushes and ends. */
+    /** The new system starts first, so that the peer port always has one to relay to. */
     private void replace(RemoteSettings next) {
-        ActorSystem<?> started = port.newSystem(next, mayCarryRaft());
+        ActorSystem<?> started = port.newSystem(next);
         ActorSystem<?> surplus = started;
         try {
             synchronized (this) {
                 Incarnation old = current;
                 Incarnation fresh = new Incarnation(started, next, old);
                 surplus = old == null ? null : old.system;
-                if (old == null) {
-                    transport.attach(fresh.artery);
-                }
                 activate(fresh);
             }
-            running.complete(null);
         } finally {
             if (surplus != null) {
                 ArteryShutdown.terminate(surplus).join();

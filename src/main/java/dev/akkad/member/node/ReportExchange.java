@@ -1,7 +1,6 @@
 package dev.akkad.member.node;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.machine.request.Protocol;
 import dev.akkad.member.codec.CodecException;
 import dev.akkad.member.codec.MemberReport;
 import dev.akkad.member.codec.PeerCodec;
@@ -18,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Publishes this member's report, seldom or when its summary changes, and collects the peers'. Thread-safe.
  *
- * <p>Reports travel through the Akka Cluster. The peer link serves older releases and members that are no reachable
+ * <p>Reports travel through the Akka Cluster. The peer link serves the members that are no reachable
  * node of it: at a Unix socket, of another scheme, or just started.
  */
 public final class ReportExchange {
@@ -70,8 +69,7 @@ public final class ReportExchange {
         long now = member.env().clock().monotonicMillis();
         MemberReports.Summary summary = reports.summary();
         Published last = published;
-        // An older release would load Jackson for a report, so it is left alone until somebody looks.
-        List<Long> audience = summary.heard().stream().filter(this::publishes).toList();
+        List<Long> audience = summary.heard();
         if (last == null || !last.summary().equals(summary) || now - last.atMillis() >= PeerReports.INTERVAL_MILLIS) {
             published = new Published(summary, now);
             Bytes report = ownReport();
@@ -85,18 +83,9 @@ public final class ReportExchange {
         }
     }
 
-    private boolean publishes(long peer) {
-        return peerState.protocols.speaks(peer, Protocol.STANDBY);
-    }
-
-    /** Whether a peer's release can be asked. */
-    public boolean canReport(long peer) {
-        return peerState.protocols.speaks(peer, Protocol.REPORTS);
-    }
-
     /** For figures of the same moment, while somebody looks or a leader is held up. */
     public void askPeers() {
-        member.peers().filter(this::canReport).forEach(this::ask);
+        member.peers().forEach(this::ask);
     }
 
     /** Akka takes ten seconds or more to notice a lost node, so a request is repeated on the peer link. */
@@ -111,7 +100,7 @@ public final class ReportExchange {
     /** Artery would queue a report for a silent peer, and later deliver it as new. */
     private void send(long to, Bytes payload) {
         Carrier carrier = cluster;
-        if (carrier == null || !publishes(to) || !reports.isHeard(to) || !carrier.offer(to, payload)) {
+        if (carrier == null || !reports.isHeard(to) || !carrier.offer(to, payload)) {
             sendOnLink(to, payload);
         }
     }

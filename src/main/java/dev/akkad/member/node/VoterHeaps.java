@@ -1,7 +1,6 @@
 package dev.akkad.member.node;
 
 import dev.akkad.machine.request.MemberRecord;
-import dev.akkad.machine.request.Protocol;
 import dev.akkad.member.state.MemberEnvironment;
 import dev.akkad.member.state.PeerHeap;
 import dev.akkad.member.state.PeerState;
@@ -14,19 +13,16 @@ import org.jspecify.annotations.Nullable;
  * The heaps that limit the cluster's data: those of the voters that are heard.
  *
  * @param members all that admit writes, each without knowing of the others' writes in flight
- * @param areUpgraded false if a voter runs a release without the account, which would go on accepting writes
  */
-record VoterHeaps(List<PeerHeap> heaps, int members, boolean areUpgraded, long atMillis) {
+record VoterHeaps(List<PeerHeap> heaps, int members, long atMillis) {
     /** Longer than a pause of the garbage collector, which a nearly full heap makes likely. */
     static final long SILENCE_MILLIS = 5000;
 
     static VoterHeaps of(MemberEnvironment env, PeerState peers, List<MemberRecord> members) {
         long now = env.clock().monotonicMillis();
         List<PeerHeap> heaps = new ArrayList<>();
-        boolean areUpgraded = true;
         for (long voter : MemberRecord.voters(members)) {
             OptionalLong heard = peers.connections.lastHeardMillis(voter);
-            areUpgraded &= !peers.protocols.predates(voter, Protocol.HEAP_ACCOUNT);
             if (voter == env.settings().memberId()) {
                 heaps.add(new PeerHeap(voter, env.heap().plan(), 0));
             } else if (heard.isPresent()
@@ -35,7 +31,7 @@ record VoterHeaps(List<PeerHeap> heaps, int members, boolean areUpgraded, long a
                 PeerHeap.of(peers, voter, now).ifPresent(heaps::add);
             }
         }
-        return new VoterHeaps(heaps, Math.max(1, members.size()), areUpgraded, now);
+        return new VoterHeaps(heaps, Math.max(1, members.size()), now);
     }
 
     /** Whether data of this size on this member would soon make it refuse writes, for the sake of some voter. */

@@ -7,7 +7,6 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import dev.akkad.base.Bytes;
-import dev.akkad.machine.request.Protocol;
 import dev.akkad.member.ExitReason;
 import dev.akkad.member.codec.PeerMessage;
 import dev.akkad.member.meter.Drops;
@@ -24,7 +23,6 @@ import dev.akkad.raft.ConfigChange;
 import dev.akkad.raft.Input;
 import dev.akkad.raft.PairView;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -146,8 +144,7 @@ public final class PairKeeper extends AbstractBehavior<PairKeeper.Command> {
         peerState.pair.ignore(PairRules.ignoresPeer(facts, !peerState.pair.hasHeardPeer()) ? view.peer() : 0);
         peerState.pair.awaitRedial(PairRules.awaitsRedial(facts));
         redial.advance(facts);
-        OptionalLong olderMember = olderMember(view);
-        work.ifPresent(witness -> witness.advance(facts, peerState.histories.lineage(), notes, olderMember.isEmpty()));
+        work.ifPresent(witness -> witness.advance(facts, peerState.histories.lineage(), notes));
         rejoin.next(facts).ifPresent(this::step);
         if (PairRules.dropsWitness(facts)) {
             step(new Input.ChangePair(view.membership(), new ConfigChange(ConfigChange.Type.WITNESS, 0, Bytes.EMPTY)));
@@ -155,7 +152,7 @@ public final class PairKeeper extends AbstractBehavior<PairKeeper.Command> {
         if (facts.own().isLeaving() && !PairRules.delaysStop(facts)) {
             peerState.pair.markLeft();
         }
-        publish(StatusRules.of(facts, member.machineState().revision(), olderMember));
+        publish(StatusRules.of(facts, member.machineState().revision()));
         return this;
     }
 
@@ -171,8 +168,7 @@ public final class PairKeeper extends AbstractBehavior<PairKeeper.Command> {
         PairView view = facts.view();
         PeerMessage message = new PeerMessage.OfPair(facts.own().encode());
         for (long to : view.membership().all()) {
-            boolean canRead = view.witness().exists() || peerState.protocols.speaks(to, Protocol.PAIR);
-            if (to != view.self() && !view.membership().isAddedLearner(to) && canRead) {
+            if (to != view.self() && !view.membership().isAddedLearner(to)) {
                 peerState.send(to, message);
             }
         }
@@ -186,13 +182,6 @@ public final class PairKeeper extends AbstractBehavior<PairKeeper.Command> {
                 && (peerState.pair.isChecked(changeIndex) || PairRules.passesStartCheck(facts))) {
             step(new Input.StartChecked(changeIndex));
         }
-    }
-
-    private OptionalLong olderMember(PairView view) {
-        return view.membership().all().stream()
-                .mapToLong(Long::longValue)
-                .filter(id -> peerState.protocols.predates(id, Protocol.PAIR))
-                .findFirst();
     }
 
     private void publish(Optional<PairStatus> status) {

@@ -6,15 +6,13 @@ import dev.akkad.raft.PairView;
 import dev.akkad.raft.WitnessState;
 import java.util.Comparator;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /** Derives the {@link PairStatus}. */
 final class StatusRules {
     private StatusRules() {}
 
-    /** @param olderMember one whose release has no pairs */
-    static Optional<PairStatus> of(Facts facts, long revision, OptionalLong olderMember) {
+    static Optional<PairStatus> of(Facts facts, long revision) {
         PairView view = facts.view();
         boolean takesPart = view.membership().isVoter(view.self()) || view.isAbsent();
         if (!takesPart || !view.witness().exists() && facts.own().has(Obstacle.NOT_CONFIGURED)) {
@@ -22,7 +20,7 @@ final class StatusRules {
         } else if (view.membership().voters().size() > 2) {
             return Optional.of(new PairStatus.Suspended());
         } else if (!view.witness().exists()) {
-            return Optional.of(beforeSetUp(facts, olderMember));
+            return Optional.of(beforeSetUp(facts));
         }
         return Optional.of(reasonToWait(facts)
                 .<PairStatus>map(why -> new PairStatus.Waiting(
@@ -30,11 +28,9 @@ final class StatusRules {
                 .orElseGet(() -> view.isOneOfTwoVoters() ? ofTwoVoters(facts) : oneCopy(view)));
     }
 
-    private static PairStatus beforeSetUp(Facts facts, OptionalLong olderMember) {
+    private static PairStatus beforeSetUp(Facts facts) {
         if (facts.view().isSoleVoter()) {
             return new PairStatus.NoFailover(Obstacle.NO_PEER, facts.view().self(), "");
-        } else if (olderMember.isPresent()) {
-            return new PairStatus.NoFailover(Obstacle.OLD_RELEASE, olderMember.getAsLong(), "");
         }
         // A member without the flag sends no reports until the log has a witness.
         boolean lacksFlag = facts.peer().isEmpty() && facts.view().leader() != 0 && facts.outageLength() < 1;

@@ -42,16 +42,13 @@ final class WitnessWork {
                 tokens.seesPeer());
     }
 
-    /** @param areAllUpgraded whether every member could read the entries of a pair */
-    void advance(Facts facts, Lineage lineage, Notes notes, boolean areAllUpgraded) {
+    void advance(Facts facts, Lineage lineage, Notes notes) {
         claimant.advance(facts);
         tokens.advance(facts);
         Notes next = tokens.note(claimant.note(notes));
         if (!next.equals(notes)) {
             context.raft().accept(new Input.Note(next.encode()));
         }
-        if (areAllUpgraded) {
-            setUp.advance(facts, lineage);
-        }
+        setUp.advance(facts, lineage);
     }
 }

@@ -16,13 +16,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The peer transport over our own connections, with Artery for members of former releases. */
+/** The peer transport over our own connections. */
 final class DirectTransport implements PeerTransport {
     private static final Logger LOG = LoggerFactory.getLogger(DirectTransport.class);
 
@@ -37,8 +36,6 @@ final class DirectTransport implements PeerTransport {
     private final Lookups lookups;
     private final int connectMillis;
     private final Map<Connection, Outgoing> outgoing = new HashMap<>();
-    private final AtomicBoolean isHeardByArtery = new AtomicBoolean();
-    private volatile @Nullable PeerTransport artery;
     private volatile @Nullable Receiver receiver;
 
     /** @param whenReceiving called whenever a receiver is set */
@@ -56,10 +53,6 @@ final class DirectTransport implements PeerTransport {
                         timing.tickMillis(),
                         timing.tickMillis(),
                         TimeUnit.MILLISECONDS);
-    }
-
-    void attach(PeerTransport former) {
-        artery = former;
     }
 
     void advertise(List<String> ownUrls) {
@@ -89,35 +82,12 @@ final class DirectTransport implements PeerTransport {
     @Override
     public void receiver(Receiver next) {
         receiver = next;
-        PeerTransport current = artery;
-        if (current != null) {
-            current.receiver(new Receiver() {
-                @Override
-                public void receive(long from, Bytes payload) {
-                    onLoop(() -> links.onHeardByArtery(from, now()));
-                    if (isHeardByArtery.compareAndSet(false, true)) {
-                        StreamLog.established(port.self(), from, Lane.RAFT);
-                    }
-                    next.receive(from, payload);
-                }
-
-                @Override
-                public void turnedAway(long from) {
-                    onLoop(() -> links.onHeardByArtery(from, now()));
-                    next.turnedAway(from);
-                }
-            });
-        }
         whenReceiving.run();
     }
 
     @Override
     public void resolve(long memberId, List<String> peerUrls) {
         port.addresses().resolve(memberId, peerUrls);
-        PeerTransport current = artery;
-        if (current != null) {
-            current.resolve(memberId, peerUrls);
-        }
         List<String> usable = port.settings().urlsToDial(peerUrls);
         if (usable.isEmpty() && !peerUrls.isEmpty()) {
             // Such a member is reached where it says that it is.
@@ -270,16 +240,6 @@ final class DirectTransport implements PeerTransport {
             Receiver current = receiver;
             if (current != null) {
                 current.disconnected(peer);
-            }
-        }
-
-        @Override
-        public void sendByArtery(long to, Lane lane, Bytes payload) {
-            PeerTransport current = artery;
-            if (current == null) {
-                traffic.dropped(Reason.UNREACHABLE, to, 1);
-            } else {
-                current.send(to, lane, payload);
             }
         }
 

@@ -38,7 +38,7 @@ final class FirstBytes extends ByteToMessageDecoder {
     /** Our name as it stands in a ClientHello's list of protocols. No other field of a member's hello can hold it. */
     private static final byte[] OFFER = ((char) Format.PROTOCOL.length() + Format.PROTOCOL).getBytes(US_ASCII);
 
-    /** A fatal unexpected_message. A dialler that got no answer would take this member for one of a former release. */
+    /** A fatal unexpected_message, by which a dialler without TLS knows that it is refused, and slows down. */
     private static final byte[] ALERT = {21, 3, 3, 0, 2, 2, 10};
 
     private static final byte[] BAD_REQUEST =

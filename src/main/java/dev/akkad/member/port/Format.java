@@ -24,11 +24,11 @@ import java.util.List;
  *   payload       length:4 bytes
  *   ping          -1:4
  *   receipt       0:1
- *   reply         length:1 bytes                                     former releases take each byte for a receipt
+ *   reply         length:1 bytes
  * </pre>
  */
 final class Format {
-    /** Artery expects {@code AKKA} and a stream id of 1 to 3, so a former release closes the connection at once. */
+    /** Artery's mark is {@code AKKA} and a stream id of 1 to 3, so the fifth byte tells the two apart. */
     static final byte[] MARK = "AKKAD".getBytes(US_ASCII);
 
     /** Named in the TLS handshake (ALPN). */

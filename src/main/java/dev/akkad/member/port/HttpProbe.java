@@ -7,7 +7,7 @@ import dev.akkad.member.belonging.JoinRequest;
 import dev.akkad.member.join.JoinTransport;
 import dev.akkad.member.link.Greeting;
 import dev.akkad.member.recovery.Sighting;
-import dev.akkad.member.remote.ClusterInfo;
+import dev.akkad.member.remote.Roster;
 import io.netty.handler.codec.http.DefaultHttpRequest;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
@@ -42,17 +42,17 @@ record HttpProbe(PortContext port, LongSupplier ownUptimeNanos) implements Probe
     }
 
     @Override
-    public List<ClusterInfo.Answer> rosters(List<List<String>> peerUrlsOfEach) {
+    public List<Roster> rosters(List<List<String>> peerUrlsOfEach) {
         var answers =
                 peerUrlsOfEach.stream().map(urls -> limited(askMembers(urls))).toList();
         return answers.stream().flatMap(answer -> answer.join().stream()).toList();
     }
 
-    CompletableFuture<ClusterInfo.Answer> askMembers(List<String> peerUrls) {
+    CompletableFuture<Roster> askMembers(List<String> peerUrls) {
         return ask(
                 peerUrls,
                 get(PeerPages.MEMBERS),
-                (headers, body) -> new ClusterInfo.Answer(id(headers, PeerPages.CLUSTER_ID), MembersJson.decode(body)),
+                (headers, body) -> new Roster(id(headers, PeerPages.CLUSTER_ID), MembersJson.decode(body)),
                 port.handshakes());
     }
 

@@ -105,7 +105,6 @@ final class Outgoing extends ChannelInboundHandlerAdapter {
         opened.closeFuture().addListener(closed -> PeerPort.unlessClosed(port.loop(), this::end));
         opened.pipeline().addLast(this);
         if (!isTls) {
-            ending = withoutGreeting();
             sendMark(opened);
         } else {
             // Making an engine reads the certificate files.
@@ -114,11 +113,6 @@ final class Outgoing extends ChannelInboundHandlerAdapter {
                 BoringSsl.addDialling(opened.pipeline(), handler);
             });
         }
-    }
-
-    /** Only where Artery can take over does it matter that the peer may be of a former release. */
-    private Connection.Ending withoutGreeting() {
-        return port.settings().arteryReaches(connection.url()) ? Connection.Ending.NO_GREETING : Connection.Ending.LOST;
     }
 
     private static void sendMark(Channel opened) {
@@ -135,7 +129,6 @@ final class Outgoing extends ChannelInboundHandlerAdapter {
             ending = Connection.Ending.REFUSED;
             sendMark(context.channel());
         } else {
-            ending = withoutGreeting();
             var unused = context.close();
         }
     }
@@ -191,7 +184,7 @@ final class Outgoing extends ChannelInboundHandlerAdapter {
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
         SSLException refusal = PortContext.tlsFailure(failure);
-        if (refusal != null && greeting.isWritable() && !isClosed && ending != Connection.Ending.NO_GREETING) {
+        if (refusal != null && greeting.isWritable() && !isClosed) {
             ending = Connection.Ending.REFUSED;
             port.rejections().onOutbound(PeerUrls.path(connection.url()), refusal);
         }

@@ -11,7 +11,6 @@ import dev.akkad.member.link.PeerLinks;
 import dev.akkad.member.meter.Drops;
 import dev.akkad.member.recovery.Sighting;
 import dev.akkad.member.remote.AddressCheck;
-import dev.akkad.member.remote.ClusterInfo;
 import dev.akkad.member.remote.PeerRejections;
 import dev.akkad.member.remote.PeerTraffic;
 import dev.akkad.member.remote.PeerTransport;
@@ -19,6 +18,7 @@ import dev.akkad.member.remote.PeerUrls;
 import dev.akkad.member.remote.RelayedOrigins;
 import dev.akkad.member.remote.RemoteConfig;
 import dev.akkad.member.remote.RemoteSettings;
+import dev.akkad.member.remote.Roster;
 import dev.akkad.member.system.SpareThreads;
 import dev.akkad.member.system.SystemClock;
 import dev.akkad.member.time.Clock;
@@ -191,8 +191,8 @@ public final class PeerPort implements AutoCloseable {
         return probe.sight(peerUrlsOfEach);
     }
 
-    /** Asks these peers for {@code /members} until the result is complete. Former releases do not answer. */
-    public CompletableFuture<ClusterInfo.Answer> askMembers(List<String> peerUrls) {
+    /** Asks these peers for {@code /members} until the result is complete. */
+    public CompletableFuture<Roster> askMembers(List<String> peerUrls) {
         return probe.askMembers(peerUrls);
     }
 
@@ -216,8 +216,8 @@ public final class PeerPort implements AutoCloseable {
     }
 
     /** Starts a system whose Artery can serve behind this port; see {@link #relayTo} and {@link RemoteConfig}. */
-    public ActorSystem<Void> newSystem(RemoteSettings settings, boolean mayCarryRaft) {
-        return RemoteConfig.newSystem(settings, context.origins(), mayCarryRaft);
+    public ActorSystem<Void> newSystem(RemoteSettings settings) {
+        return RemoteConfig.newSystem(settings, context.origins());
     }
 
     /** From now on, connections that are not ours go to the Artery of this actor system. */
@@ -244,19 +244,10 @@ public final class PeerPort implements AutoCloseable {
         transport.advertise(settings.ownUrls());
     }
 
-    /**
-     * The member's transport.
-     *
-     * @param former reaches the members of former releases
-     */
-    public PeerTransport transport(PeerTransport former) {
-        if (context.settings().hasArtery()) {
-            transport.attach(former);
-        }
+    public PeerTransport transport() {
         return transport;
     }
 
-    /** The counters of both ways. */
     public PeerTraffic traffic() {
         return context.traffic();
     }

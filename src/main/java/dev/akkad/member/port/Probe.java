@@ -1,11 +1,11 @@
 package dev.akkad.member.port;
 
 import dev.akkad.member.link.Greeting;
-import dev.akkad.member.remote.ClusterInfo;
+import dev.akkad.member.remote.Roster;
 import java.util.List;
 import java.util.Optional;
 
-/** Asks who runs at peer URLs. Each call blocks for some seconds at most; former releases do not answer. */
+/** Asks who runs at peer URLs. Each call blocks for some seconds at most. */
 public interface Probe {
     /** @param isOlder whether it opened its peer port before the asker did, which proves that it is not the asker */
     record Responder(Greeting identity, boolean isOlder) {}
@@ -14,5 +14,5 @@ public interface Probe {
     Optional<Responder> responder(List<String> peerUrls);
 
     /** The membership according to each of these members that answers. */
-    List<ClusterInfo.Answer> rosters(List<List<String>> peerUrlsOfEach);
+    List<Roster> rosters(List<List<String>> peerUrlsOfEach);
 }

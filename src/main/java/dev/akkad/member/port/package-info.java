@@ -1,14 +1,13 @@
 /**
  * The peer port, on Netty. One listener owns it and outlives Artery's actor systems. It reads the first bytes of
  * each connection: Raft's own connections and HTTP are served here, and Artery's are passed on, unread: it listens on
- * loopback for the Akka Cluster and for members of former releases. Each URL's scheme decides on TLS.
+ * loopback for the Akka Cluster. Each URL's scheme decides on TLS.
  *
  * <pre>
  *   peer ─► FirstBytes ─┬─► [TLS] ─► Incoming ─► receiver
  *                       ├─► [TLS] ─► PeerPages
  *                       └─► Relay ─► Artery
- *   send ─► PeerLinks ──┬─► Outgoing ─► [TLS] ─► peer
- *                       └─► Artery
+ *   send ─► PeerLinks ─► Outgoing ─► [TLS] ─► peer
  * </pre>
  *
  * <p>Start with {@link dev.akkad.member.port.PeerPort}. Everything runs on one event loop, and so does {@code

@@ -21,6 +21,9 @@ import java.util.Map;
 public final class ClusterReports {
     private static final String NAME = "akkad-reports";
 
+    /** Where the releases that send Raft's messages through Artery address them. */
+    private static final String PEERS = "akkad-peers";
+
     private final Cluster cluster;
     private final ActorRefResolver resolver;
     private final long clusterId;
@@ -34,24 +37,33 @@ public final class ClusterReports {
         this.selfId = selfId;
     }
 
-    /** Starts the inbox at its well-known path; once per ActorSystem. */
+    /**
+     * Starts the inboxes at their well-known paths; once per ActorSystem.
+     *
+     * @param others gets the messages that should have taken Raft's own connections
+     */
     public static ClusterReports start(
             ActorSystem<?> system,
             Supervision supervision,
             long clusterId,
             long selfId,
-            PeerTransport.Receiver receiver) {
-        Behavior<ReportEnvelope> inbox = Behaviors.receive(ReportEnvelope.class)
+            PeerTransport.Receiver reports,
+            PeerTransport.Receiver others) {
+        DispatcherSelector dispatcher = DispatcherSelector.fromConfig(RemoteConfig.DISPATCHER);
+        system.systemActorOf(
+                supervision.permanent("reports", inbox(clusterId, reports), Children.STOP), NAME, dispatcher);
+        system.systemActorOf(
+                supervision.permanent("peers", inbox(clusterId, others), Children.STOP), PEERS, dispatcher);
+        return new ClusterReports(system, clusterId, selfId);
+    }
+
+    private static Behavior<ReportEnvelope> inbox(long clusterId, PeerTransport.Receiver receiver) {
+        return Behaviors.receive(ReportEnvelope.class)
                 .onMessage(ReportEnvelope.class, envelope -> envelope.clusterId() == clusterId, envelope -> {
                     receiver.receive(envelope.from(), envelope.payload());
                     return Behaviors.same();
                 })
                 .build();
-        system.systemActorOf(
-                supervision.permanent("reports", inbox, Children.STOP),
-                NAME,
-                DispatcherSelector.fromConfig(RemoteConfig.DISPATCHER));
-        return new ClusterReports(system, clusterId, selfId);
     }
 
     /** @param changed the URLs that Artery reaches, by member id */

@@ -30,7 +30,7 @@ public interface PeerTransport {
 
     /**
      * Sends at most 255 bytes back on each connection that {@code to} has opened, and so reaches a process that is not
-     * at its peer URL. The payload may arrive several times, or not at all: former releases ignore it.
+     * at its peer URL. The payload may arrive several times, or not at all.
      */
     default void reply(long to, Bytes payload) {}
 

@@ -9,7 +9,6 @@ import akka.remote.BoundAddressesExtension;
 import akka.remote.artery.tcp.SSLEngineProviderSetup;
 import akka.remote.artery.tcp.TcpFraming;
 import com.typesafe.config.Config;
-import com.typesafe.config.ConfigValueFactory;
 import dev.akkad.member.system.SystemConfig;
 import dev.akkad.tls.TlsContext;
 import java.io.IOException;
@@ -49,27 +48,16 @@ public final class RemoteConfig {
     /**
      * Starts an actor system whose Artery listens on loopback, in the {@link ArteryMode} of the settings.
      *
-     * @param mayCarryRaft whether a peer may be of the release that sends Raft's messages through Artery
      * @throws UncheckedIOException if Akka's own {@link TcpFraming} was loaded instead of ours
      */
-    public static ActorSystem<Void> newSystem(RemoteSettings settings, RelayedOrigins origins, boolean mayCarryRaft) {
+    public static ActorSystem<Void> newSystem(RemoteSettings settings, RelayedOrigins origins) {
         requireOwnFraming();
-        ActorSystemSetup setup = SystemConfig.remote(mayCarryRaft ? of(settings) : withFewHandshakes(of(settings)));
+        ActorSystemSetup setup = SystemConfig.remote(of(settings));
         TlsContext tls = settings.tls();
         if (tls != null) {
             setup = setup.withSetup(SSLEngineProviderSetup.create(system -> new PeerTls(tls, origins, system::uptime)));
         }
         return ActorSystem.apply(Behaviors.empty(), SYSTEM, setup, DispatcherSelector.fromConfig(DISPATCHER));
-    }
-
-    /**
-     * Artery repeats its handshake so that a restarted peer accepts messages again. For Raft that must be quick, but at
-     * rest it triples the messages. A restarted node needs none: {@link ClusterJoiner} probes all members, with a
-     * handshake. The interval must stay below the five minutes after which Artery stops an idle stream.
-     */
-    private static Config withFewHandshakes(Config config) {
-        return config.withValue(
-                "akka.remote.artery.advanced.inject-handshake-interval", ConfigValueFactory.fromAnyRef("1 minute"));
     }
 
     /** The port of loopback at which a system's Artery listens, behind the peer port. */

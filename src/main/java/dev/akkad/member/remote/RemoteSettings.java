@@ -14,8 +14,6 @@ import org.jspecify.annotations.Nullable;
  * @param listenUrls their hosts may be wildcards, and their ports 0
  * @param tls for the URLs that ask for it; null = none
  * @param otherwise the fallback address to advertise if no peer is heard at {@code advertise}; null = none
- * @param greeted peers that a joining member contacts first, because they may have quarantined an earlier process at
- *     its address
  */
 public record RemoteSettings(
         String url,
@@ -24,14 +22,12 @@ public record RemoteSettings(
         List<String> listenUrls,
         @Nullable TlsContext tls,
         AddressCheck.Settings addressCheck,
-        @Nullable PeerAddress otherwise,
-        List<PeerAddress> greeted) {
+        @Nullable PeerAddress otherwise) {
     /** Stands in where Artery is off. */
     private static final PeerAddress NO_ADDRESS = new PeerAddress("none.invalid", 1);
 
     public RemoteSettings {
         listenUrls = List.copyOf(listenUrls);
-        greeted = List.copyOf(greeted);
     }
 
     /** Without certificates. */
@@ -39,26 +35,20 @@ public record RemoteSettings(
         List<String> listenUrls = List.of(listenPeerUrls);
         ArteryMode artery = ArteryMode.of(advertisePeerUrl, listenUrls);
         PeerAddress address = artery == ArteryMode.OFF ? NO_ADDRESS : PeerAddress.ofUrl(advertisePeerUrl);
-        return new RemoteSettings(
-                advertisePeerUrl, artery, address, listenUrls, null, AddressCheck.Settings.OFF, null, List.of());
+        return new RemoteSettings(advertisePeerUrl, artery, address, listenUrls, null, AddressCheck.Settings.OFF, null);
     }
 
     RemoteSettings withUrl(String changed) {
-        return new RemoteSettings(changed, artery, advertise, listenUrls, tls, addressCheck, otherwise, greeted);
+        return new RemoteSettings(changed, artery, advertise, listenUrls, tls, addressCheck, otherwise);
     }
 
     public RemoteSettings withTls(@Nullable TlsContext changed, AddressCheck.Settings check) {
-        return new RemoteSettings(url, artery, advertise, listenUrls, changed, check, otherwise, greeted);
-    }
-
-    public RemoteSettings withGreeted(List<String> peerUrls) {
-        return new RemoteSettings(
-                url, artery, advertise, listenUrls, tls, addressCheck, otherwise, arteryAddresses(peerUrls));
+        return new RemoteSettings(url, artery, advertise, listenUrls, changed, check, otherwise);
     }
 
     /** @param other see {@link #otherwise} */
     public RemoteSettings withAdvertised(PeerAddress changed, @Nullable PeerAddress other) {
-        return new RemoteSettings(url, artery, changed, listenUrls, tls, addressCheck, other, greeted);
+        return new RemoteSettings(url, artery, changed, listenUrls, tls, addressCheck, other);
     }
 
     /** Where peers can try to reach this member. */
@@ -119,13 +109,6 @@ public record RemoteSettings(
         return hasArtery()
                 && PeerUrls.isTcp(peerUrl)
                 && PeerUrls.isTls(effective(peerUrl)) == (artery == ArteryMode.TLS);
-    }
-
-    public List<PeerAddress> arteryAddresses(List<String> peerUrls) {
-        return peerUrls.stream()
-                .filter(this::arteryReaches)
-                .map(PeerAddress::ofUrl)
-                .toList();
     }
 
     boolean listensOn(int port) {

@@ -1,5 +1,5 @@
 /**
- * Artery, behind the peer port: it carries the Akka Cluster, and the traffic of {@code member.remote.legacy}. It
+ * Artery, behind the peer port: it carries the Akka Cluster. It
  * connects only members of the same {@link dev.akkad.member.remote.ArteryMode}.
  *
  * <p>Start with {@link dev.akkad.member.remote.PeerTransport}, the contract of every transport.

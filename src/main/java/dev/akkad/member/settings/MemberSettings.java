@@ -158,7 +158,7 @@ public record MemberSettings(
                     catchUpEntries,
                     logBytesMax,
                     QueueLimits.forLog(logBytesMax),
-                    SizeLimits.FORMER,
+                    SizeLimits.ASSUMED,
                     Heap.UNLIMITED);
         }
     }

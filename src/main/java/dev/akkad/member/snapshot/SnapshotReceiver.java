@@ -54,7 +54,6 @@ public final class SnapshotReceiver extends AbstractBehavior<SnapshotReceiverCom
         SILENCE
     }
 
-    /** @param id 0 = the sender is of a release that never resends */
     private record Key(long from, long index, long id) {
         static Key of(Chunk message) {
             return new Key(
@@ -93,7 +92,7 @@ public final class SnapshotReceiver extends AbstractBehavior<SnapshotReceiverCom
     private final MemberPorts.Incoming incoming;
     private final ActorRef<RaftCommand> raft;
     private @Nullable Transfer transfer;
-    /** The last transfers with an id: their late chunks must not replace the current one, and may need an answer. */
+    /** The last transfers: their late chunks must not replace the current one, and may need an answer. */
     private final Deque<Ended> ended = new ArrayDeque<>();
     /**
      * Indexes of the complete snapshots in arrival order, starting with the last one that RaftMember is known to have
@@ -177,14 +176,14 @@ public final class SnapshotReceiver extends AbstractBehavior<SnapshotReceiverCom
             }
         }
         Transfer current = transfer != null && transfer.key.equals(key) ? transfer : null;
-        if (chunk.offset() == 0 && (current == null || key.id() == 0)) {
+        if (chunk.offset() == 0 && current == null) {
             current = begin(key);
         }
         long expected = current == null ? 0 : current.nextOffset;
         if (current != null && chunk.offset() == expected) {
             write(current, chunk);
         } else {
-            answer(key, expected, key.id() == 0, chunk.offset() > expected ? chunk.attempt() : 0);
+            answer(key, expected, false, chunk.offset() > expected ? chunk.attempt() : 0);
         }
         if (transfer != null && transfer.key.equals(key)) {
             timers.startSingleTimer(
@@ -292,12 +291,10 @@ public final class SnapshotReceiver extends AbstractBehavior<SnapshotReceiverCom
         (pieces > 0 ? meters().successes : meters().failures)
                 .of(over.key.peer())
                 .increment();
-        if (over.key.id() != 0) {
-            if (ended.size() == ENDED_MAX) {
-                ended.remove();
-            }
-            ended.add(new Ended(over.key, pieces));
+        if (ended.size() == ENDED_MAX) {
+            ended.remove();
         }
+        ended.add(new Ended(over.key, pieces));
     }
 
     private Behavior<SnapshotReceiverCommand> abandon(String reason) {

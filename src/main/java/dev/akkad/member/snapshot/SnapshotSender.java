@@ -76,8 +76,6 @@ public final class SnapshotSender extends AbstractBehavior<SnapshotSender.Comman
     private long reportedNanos;
     private @Nullable Bytes ahead;
     private int attempt = 1;
-    /** Whether the follower has shown that it is not of a release that rejects every chunk out of order. */
-    private boolean isResumable;
 
     private boolean isRead;
     private boolean isDelivered;
@@ -181,7 +179,6 @@ public final class SnapshotSender extends AbstractBehavior<SnapshotSender.Comman
         if (ack.index() != snapshot.index() || ack.transfer() != 0 && ack.transfer() != order.transfer()) {
             return this;
         }
-        isResumable = ack.transfer() != 0;
         if (ack.rejected()) {
             return fail("the member rejected it");
         }
@@ -256,7 +253,7 @@ public final class SnapshotSender extends AbstractBehavior<SnapshotSender.Comman
         if (now() - progressNanos >= patience.toNanos()) {
             return fail("no progress for " + patience.toSeconds() + " s");
         }
-        send(window.probe(isResumable, now()));
+        send(window.probe(now()));
         return this;
     }
 

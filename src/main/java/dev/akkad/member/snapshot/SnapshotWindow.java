@@ -73,15 +73,14 @@ final class SnapshotWindow {
 
     /**
      * An empty piece that makes the receiver answer. None follows the last piece, so there it takes no offset.
-     *
-     * @param mayRepeat whether the receiver tolerates a duplicate, so that a long silence need not add many pieces
+     * The last one is repeated, so that a long silence does not add many.
      */
-    Piece probe(boolean mayRepeat, long nowNanos) {
+    Piece probe(long nowNanos) {
         Piece newest = pieces.peekLast();
         if (newest != null && newest.last()) {
             return new Piece(nextOffset, false, newest.checksum(), Bytes.EMPTY, nowNanos, bytes);
         }
-        return newest != null && newest.data().isEmpty() && mayRepeat ? newest : add(Bytes.EMPTY, false, nowNanos);
+        return newest != null && newest.data().isEmpty() ? newest : add(Bytes.EMPTY, false, nowNanos);
     }
 
     /** Frees the pieces before {@code offset}. */

@@ -2,7 +2,6 @@ package dev.akkad.member.state;
 
 import dev.akkad.base.SizeLimits;
 import dev.akkad.heap.HeapPlan;
-import dev.akkad.machine.request.Protocol;
 import dev.akkad.member.codec.MemberReport;
 import java.util.Optional;
 
@@ -13,18 +12,15 @@ import java.util.Optional;
  *     and finish a compaction at different times
  */
 public record PeerHeap(long memberId, HeapPlan plan, long reportedBytes) {
-    /** Empty for an older release, and for a peer that has not been heard. */
+    /** Empty for a peer that has not been heard. */
     public static Optional<PeerHeap> of(PeerState peers, long id, long nowMillis) {
-        if (!peers.protocols.speaks(id, Protocol.HEAP_ACCOUNT)) {
-            return Optional.empty();
-        }
         PeerReports.Received last = peers.reports.of(id);
-        if (last == null || last.report().heapBytes() == 0 || !last.isCurrent(nowMillis)) {
+        if (last == null || !last.isCurrent(nowMillis)) {
             // A report takes a second or two, but the first ping tells the size of all but the largest heaps.
             return peers.sizes
                     .of(id)
                     .filter(sizes ->
-                            !sizes.equals(SizeLimits.FORMER) && sizes.entryBytesMax() < SizeLimits.REQUEST_BYTES_MAX)
+                            !sizes.equals(SizeLimits.ASSUMED) && sizes.entryBytesMax() < SizeLimits.REQUEST_BYTES_MAX)
                     .map(sizes ->
                             new PeerHeap(id, new HeapPlan((long) HeapPlan.HEAP_PER_ENTRY * sizes.entryBytesMax()), 0));
         }

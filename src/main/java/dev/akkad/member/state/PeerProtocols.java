@@ -8,10 +8,6 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The {@link Protocol} that each peer announces in its {@code PeerProbe} messages. Thread-safe.
- *
- * <p>Two sources decide what may be proposed. The log records the protocol that all members have supported
- * ({@code agreed}), which survives restarts and holds while a member is down. Later announcements can only restrict
- * that: a member that returns with an older release must not be sent what it cannot read.
  */
 public final class PeerProtocols {
     private final Map<Long, Protocol> told = new ConcurrentHashMap<>();
@@ -26,22 +22,9 @@ public final class PeerProtocols {
         told.keySet().retainAll(others);
     }
 
-    /**
-     * Whether a message that belongs to {@code protocol} may be sent to {@code member}; a peer that has announced
-     * nothing counts as {@link Protocol#FIRST}.
-     */
-    public boolean speaks(long member, Protocol protocol) {
-        return told.getOrDefault(member, Protocol.FIRST).includes(protocol);
-    }
-
-    /** Unlike {@code !speaks}, false for a peer that has announced nothing. */
-    public boolean predates(long member, Protocol protocol) {
-        return !told.getOrDefault(member, protocol).includes(protocol);
-    }
-
-    /** Whether an entry that belongs to {@code protocol} may be proposed. */
-    public boolean allSpeak(Protocol protocol, Protocol agreed) {
-        return agreed.includes(protocol) && told.values().stream().allMatch(each -> each.includes(protocol));
+    /** Whether the member is refused for its release. One that has announced nothing yet is not. */
+    public boolean isTooOld(long member) {
+        return !told.getOrDefault(member, Protocol.OLDEST_PEER).includes(Protocol.OLDEST_PEER);
     }
 
     /** The highest protocol that this member and all {@code others} support; empty until each has announced one. */

@@ -11,7 +11,7 @@ public final class PeerSizes {
     private final Map<Long, SizeLimits> told = new ConcurrentHashMap<>();
 
     public void told(long member, int entryBytesMax) {
-        told.put(member, SizeLimits.announced(entryBytesMax));
+        told.put(member, SizeLimits.nearest(entryBytesMax));
     }
 
     /** Forgets removed members. */

@@ -5,7 +5,6 @@ import dev.akkad.member.codec.PeerCodec;
 import dev.akkad.member.codec.PeerMessage;
 import dev.akkad.member.remote.PeerTransport;
 import java.util.concurrent.Executor;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -26,8 +25,6 @@ public final class PeerState {
     public final LeaderPriorities priorities;
 
     private final LongSupplier fitIndex;
-
-    private volatile BooleanSupplier holdsPayloads = () -> false;
 
     private volatile @Nullable PeerTransport transport;
     private volatile Executor codecThread = Runnable::run;
@@ -50,15 +47,6 @@ public final class PeerState {
             throw new IllegalStateException("no transport before the actor system");
         }
         return current;
-    }
-
-    /** Whether payloads wait for Artery to start, so that the silence of a former release means nothing. */
-    public boolean holdsPayloads() {
-        return holdsPayloads.getAsBoolean();
-    }
-
-    public void holdsPayloadsWhile(BooleanSupplier condition) {
-        holdsPayloads = condition;
     }
 
     public void transport(PeerTransport started) {

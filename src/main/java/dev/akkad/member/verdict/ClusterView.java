@@ -61,7 +61,7 @@ public record ClusterView(
 
     /** Whether a peer could send a current report, and has not. */
     public boolean lacksReports() {
-        return peers.stream().anyMatch(peer -> peer.isHeard() && !peer.isOlder() && !peer.isCurrent());
+        return peers.stream().anyMatch(peer -> peer.isHeard() && !peer.isCurrent());
     }
 
     List<MemberView> members(Predicate<MemberView> condition) {

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param endpoint its first client URL; empty = it has never started
  * @param heardAt its last answer to a ping; 0 = never
  * @param isAwaited whether it has never answered, but has been pinged only for a few seconds
- * @param isOlder whether it answers pings but its release sends no report
+ * @param isTooOld whether it is refused for its release, and therefore not heard
  * @param report the last that it sent, however old; null = none
  * @param isCurrent whether it is heard, and that report is recent enough to be judged
  * @param behind entries that were committed a second before that report, and not applied in it
@@ -25,7 +25,7 @@ public record MemberView(
         boolean isHeard,
         long heardAt,
         boolean isAwaited,
-        boolean isOlder,
+        boolean isTooOld,
         long roundTripMicros,
         @Nullable MemberReport report,
         long reportAgeMillis,

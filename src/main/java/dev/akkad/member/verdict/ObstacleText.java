@@ -76,7 +76,6 @@ record ObstacleText(String symptom, String remedy) {
                 new ObstacleText(
                         "%s does not answer, or writes do not commit.",
                         "Check that %s runs, and look at both disks and at the network in between.");
-            case OLD_RELEASE -> new ObstacleText("%s runs a release that cannot use a witness.", "Finish the upgrade.");
             case REDIAL -> new ObstacleText("%s was away, and its clients may not be back yet.", REDIAL_PASSES);
             case NO_PEER ->
                 new ObstacleText(

@@ -125,8 +125,6 @@ public sealed interface PairStatus {
         CHANGING,
         /** It does not answer, or holds up commits. */
         SILENT,
-        /** Its release has no pairs. */
-        OLD_RELEASE,
         /** It is the only voter, and has never had a witness. */
         NO_PEER,
         /** It has been away, and gRPC's clients may not have dialled it again. No member sends this one. */

@@ -94,8 +94,9 @@ final class ReachRules {
             return Optional.empty();
         }
         List<Advice> advice = new ArrayList<>(List.of(Advice.of(remedy(silent))));
-        List<MemberView> stopped =
-                silent.stream().filter(member -> reaching(member).isEmpty()).toList();
+        List<MemberView> stopped = silent.stream()
+                .filter(member -> !member.isTooOld() && reaching(member).isEmpty())
+                .toList();
         if (!stopped.isEmpty() && !lacksMajority()) {
             advice.add(new Advice(condition, seen.commandForEach(stopped, verb)));
         }
@@ -150,6 +151,9 @@ final class ReachRules {
     }
 
     private String lastHeard(MemberView peer) {
+        if (peer.isTooOld()) {
+            return peer.name() + " runs a release before 0.3.0, which " + self + " refuses.";
+        }
         List<MemberView> others = reaching(peer);
         String own = peer.heardAt() == 0
                 ? peer.name() + " has not answered since " + self + " started."
@@ -158,6 +162,9 @@ final class ReachRules {
     }
 
     private String remedy(List<MemberView> silent) {
+        if (silent.stream().anyMatch(MemberView::isTooOld)) {
+            return "Take every member to 0.3.0 first, or stop all members and start them on this release.";
+        }
         return areRunning(silent)
                 ? "Other members reach " + Words.names(silent) + ": fix the network from " + self + " to there."
                 : "Start " + Words.names(silent) + ", or fix the network in between.";

@@ -129,9 +129,7 @@ final class SpaceRules {
         if (!full.isEmpty() || isMostlyHistory || freesDisk) {
             advice.addAll(reclaim(isMostlyHistory
                     || freesDisk
-                    || full.stream()
-                            .anyMatch(report -> isNearQuota(
-                                    report.complete() ? report.inUseBytes() : report.sizeBytes(), report))));
+                    || full.stream().anyMatch(report -> isNearQuota(report.inUseBytes(), report))));
         }
         if (!alarmed.isEmpty()) {
             advice.add(Advice.of(

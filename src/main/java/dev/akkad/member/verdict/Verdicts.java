@@ -2,14 +2,12 @@ package dev.akkad.member.verdict;
 
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.StandbyState;
-import dev.akkad.member.codec.MemberReport;
 import dev.akkad.member.verdict.Finding.Advice;
 import dev.akkad.member.verdict.Finding.Kind;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Judges a view. */
@@ -92,20 +90,13 @@ public final class Verdicts {
     }
 
     private static Optional<Finding> notJudged(ClusterView seen) {
-        List<MemberView> unknown = seen.members(member -> member.isHeard() && !member.reports(MemberReport::complete));
-        Predicate<MemberView> isOlder = member -> member.isOlder() || member.isCurrent();
+        List<MemberView> unknown = seen.members(member -> member.isHeard() && !member.isCurrent());
         return Finding.about(
                 unknown,
                 Kind.NOT_JUDGED,
                 "A fault of " + Words.names(unknown) + " could go unnoticed.",
-                member -> member.name()
-                        + (isOlder.test(member)
-                                ? " runs an older release, which reports too little."
-                                : " answers pings, but has sent no current report."),
-                Advice.of(
-                        unknown.stream().allMatch(isOlder)
-                                ? "Finish the upgrade."
-                                : "If this lasts, read the log there."));
+                member -> member.name() + " answers pings, but has sent no current report.",
+                Advice.of("If this lasts, read the log there."));
     }
 
     private static String tolerance(ClusterView seen) {

@@ -63,7 +63,7 @@ public final class Bounds {
                         ? QueueLimits.forLog(LOG_BYTES_MAX)
                         : new QueueLimits(
                                 16 * scale, 1024L * scale, 16L * scale, 64L * scale, 256 * scale, 4096L * scale),
-                SizeLimits.FORMER,
+                SizeLimits.ASSUMED,
                 new MemberSettings.Heap(HeapPlan.UNLIMITED, true, COMPACTION_HOLD));
     }
 

@@ -63,7 +63,7 @@ final class Links implements Wire, ExitDetector.Prober {
         this.timing = timing;
         this.process = process;
         this.exits = new ExitDetector(timing, this);
-        this.rules = new PeerLinks(new Greeting(CLUSTER, self), timing, SizeLimits.FORMER, this);
+        this.rules = new PeerLinks(new Greeting(CLUSTER, self), timing, SizeLimits.ASSUMED, this);
         rules.advertise(List.of("http://" + host.name() + ":2380"));
         tickLater();
     }
@@ -119,10 +119,6 @@ final class Links implements Wire, ExitDetector.Prober {
         }
     }
 
-    void heardByArtery(long from) {
-        rules.onHeardByArtery(from, now());
-    }
-
     boolean isRemoved(long memberId) {
         return rules.isRemoved(memberId);
     }
@@ -140,11 +136,6 @@ final class Links implements Wire, ExitDetector.Prober {
     }
 
     private void accept(Connection connection, Network.Endpoint target) {
-        if (target.links() == null) {
-            tally.count("former releases dialled");
-            answer(connection, () -> rules.onEnded(connection, Connection.Ending.NO_GREETING, now()));
-            return;
-        }
         answer(connection, () -> {
             open.put(connection, new Open(target, network.freezes(link(connection))));
             rules.onGreeting(connection, new Greeting(CLUSTER, connection.peer()), now());
@@ -167,7 +158,7 @@ final class Links implements Wire, ExitDetector.Prober {
     @Override
     public void introduce(Connection connection, Introduction introduction) {
         Network.Endpoint target = opened(connection).target();
-        Links acceptor = Objects.requireNonNull(target.links());
+        Links acceptor = target.links();
         introduced.put(connection, acceptor);
         // At once, because it must precede the payloads.
         loop.submit(target.host(), () -> {
@@ -186,12 +177,7 @@ final class Links implements Wire, ExitDetector.Prober {
             tally.count("packets frozen");
         } else {
             network.send(
-                    host,
-                    link(connection),
-                    connection.lane(),
-                    payload.joined(),
-                    false,
-                    () -> open.containsKey(connection));
+                    host, link(connection), connection.lane(), payload.joined(), () -> open.containsKey(connection));
         }
     }
 
@@ -264,12 +250,6 @@ final class Links implements Wire, ExitDetector.Prober {
             rules.prepareForElection(peer, now());
         }
         process.report(receiver -> receiver.suspect(peer, isSuspected));
-    }
-
-    @Override
-    public void sendByArtery(long to, Lane lane, Bytes payload) {
-        tally.count("packets by Artery");
-        network.send(host, new Network.Link(self, to), lane, payload, true, () -> true);
     }
 
     @Override

@@ -50,19 +50,15 @@ public final class Network {
 
     private record Track(Link link, PeerTransport.Lane lane) {}
 
-    /** One process. That of a former release has no links: it sends and receives as by Artery alone. */
+    /** One process. */
     final class Endpoint implements PeerTransport {
-        private final long self;
         private final Host host;
-        private final @Nullable Links links;
-        private final Set<Long> removedPeers = new HashSet<>();
+        private final Links links;
         private @Nullable Receiver receiver;
-        private long arteryDownUntilNanos;
 
-        private Endpoint(long self, Host host, boolean isFormer) {
-            this.self = self;
+        private Endpoint(long self, Host host) {
             this.host = host;
-            this.links = isFormer ? null : new Links(Network.this, loop, tally, self, host, timing, this);
+            this.links = new Links(Network.this, loop, tally, self, host, timing, this);
         }
 
         void report(Consumer<Receiver> news) {
@@ -75,17 +71,14 @@ public final class Network {
             return host;
         }
 
-        @Nullable
         Links links() {
             return links;
         }
 
         @Override
         public void send(long to, Lane lane, Bytes payload) {
-            if (host.isAlive() && links != null) {
+            if (host.isAlive()) {
                 links.send(to, lane, payload);
-            } else if (host.isAlive()) {
-                Network.this.send(host, new Link(self, to), lane, payload, true, () -> true);
             }
         }
 
@@ -97,26 +90,12 @@ public final class Network {
         /** Member ids serve as addresses here. */
         @Override
         public void resolve(long memberId, List<String> peerUrls) {
-            if (links != null) {
-                links.resolve(memberId, peerUrls);
-            } else if (peerUrls.isEmpty()) {
-                removedPeers.add(memberId);
-            } else {
-                removedPeers.remove(memberId);
-            }
-        }
-
-        private boolean isArteryDown() {
-            return !isCalm && loop.nowNanos() < arteryDownUntilNanos;
+            links.resolve(memberId, peerUrls);
         }
 
         private void deliver(long from, Packet packet) {
-            Links own = links;
-            if (own != null && packet.byArtery()) {
-                loop.submit(host, () -> own.heardByArtery(from));
-            }
             Receiver current = Objects.requireNonNull(receiver);
-            if (links == null ? removedPeers.contains(from) : links.isRemoved(from)) {
+            if (links.isRemoved(from)) {
                 tally.count("packets turned away");
                 loop.submit(host, () -> current.turnedAway(from));
             } else {
@@ -194,15 +173,9 @@ public final class Network {
 
     /** The transport of a new process. */
     public PeerTransport transport(long self, Host host) {
-        Endpoint started = new Endpoint(self, host, chance.nextInt(PERCENT) < options.of(Setting.FORMER_PERCENT));
+        Endpoint started = new Endpoint(self, host);
         endpoints.put(self, started);
         return started;
-    }
-
-    /** For this long, packets by Artery to and from the member's process are lost. Its links are not affected. */
-    public void interruptArtery(long id, long nanos) {
-        Endpoint endpoint = Objects.requireNonNull(endpoints.get(id));
-        endpoint.arteryDownUntilNanos = Math.max(endpoint.arteryDownUntilNanos, loop.nowNanos() + nanos);
     }
 
     /** The process that a connection to a member would reach. */
@@ -230,7 +203,7 @@ public final class Network {
 
     private void reset(long from, Predicate<Connection> isChosen) {
         Endpoint dialler = endpoints.get(from);
-        if (dialler != null && dialler.links != null) {
+        if (dialler != null) {
             dialler.links.reset(isChosen);
         }
     }
@@ -277,8 +250,7 @@ public final class Network {
     }
 
     /** @param isOpen whether its connection still exists; what waits for bandwidth is lost with it */
-    void send(
-            Host sender, Link link, PeerTransport.Lane lane, Bytes payload, boolean byArtery, BooleanSupplier isOpen) {
+    void send(Host sender, Link link, PeerTransport.Lane lane, Bytes payload, BooleanSupplier isOpen) {
         loop.digest().add(payload.unsafeArray());
         tally.count("packets");
         observer.sent(++packets, link, payload);
@@ -287,7 +259,7 @@ public final class Network {
             tally.count("packets lost");
             return;
         }
-        Packet packet = new Packet(packets, sender, target, new Track(link, lane), payload, byArtery);
+        Packet packet = new Packet(packets, sender, target, new Track(link, lane), payload);
         bandwidths
                 .computeIfAbsent(link, unused -> new Bandwidth(loop, wire, options.of(Setting.LINK_KILOBITS)))
                 .send(
@@ -339,7 +311,7 @@ public final class Network {
 
     /** @param target the process that the sender was connected to; null if there was none */
     private record Packet(
-            long number, Host sender, @Nullable Endpoint target, Track track, Bytes payload, boolean byArtery) {}
+            long number, Host sender, @Nullable Endpoint target, Track track, Bytes payload) {}
 
     private long delay(SplittableRandom source) {
         long mean = TimeUnit.MICROSECONDS.toNanos(options.of(Setting.LINK_MEAN_MICROS));
@@ -388,11 +360,6 @@ public final class Network {
         }
         Endpoint port = listening(link.to());
         if (port == null) {
-            return;
-        }
-        Endpoint source = Objects.requireNonNull(endpoints.get(link.from()));
-        if (packet.byArtery() && (port.isArteryDown() || source.isArteryDown())) {
-            tally.count("packets lost in a rebuild");
             return;
         }
         boolean isOfOldConnection = !packet.sender().isAlive() || port != packet.target();

@@ -82,8 +82,6 @@ public enum Fault {
     REMOVE(4),
     /** An actor of a process throws an exception at one of its next messages. */
     STRIKE(8),
-    /** A process replaces the actor system of Artery: packets to and from former releases are lost for a moment. */
-    REBUILD(4),
     /** An actor throws an Error: its state may be wrong, so the whole process must exit. */
     STRIKE_ERROR(8),
     /** A disk is replaced by an empty one: its member must not come back. */
@@ -108,7 +106,7 @@ public enum Fault {
     public static final Set<Fault> OF_MEMBERSHIP = Set.of(ADD_VOTER, ADD_LEARNER, PROMOTE, REMOVE);
 
     /** Drawn after the other faults, so that they do not change what a seed draws for those. */
-    static final Set<Fault> DRAWN_LAST = Set.of(STRIKE, REBUILD);
+    static final Set<Fault> DRAWN_LAST = Set.of(STRIKE);
 
     /** Each is drawn from its own random stream, so adding a fault here changes no other draw. */
     static final Set<Fault> DRAWN_APART = EnumSet.range(STRIKE_ERROR, FALSE_ALARM);

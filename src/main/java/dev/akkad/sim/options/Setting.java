@@ -95,8 +95,6 @@ public enum Setting {
     CHECKPOINT_MILLIS(random -> pick(random, 0, 0, 500)),
     /** Whether a member that founds a cluster alone is first started with {@code --force-new-cluster}. */
     FORCED_ALONE(random -> random.nextLong(2)),
-    /** The share of starts that are of a former release, which has only Artery. */
-    FORMER_PERCENT(random -> pick(random, 0, 0, 30, 70)),
     /** The share of cuts after which the link's connections stay silent. */
     FREEZE_PERCENT(random -> pick(random, 0, 0, 20, 100)),
     /** Whether each member has a first peer URL at which nothing listens. */

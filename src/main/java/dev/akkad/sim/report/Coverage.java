@@ -15,7 +15,6 @@ public final class Coverage {
     public static final String STRUCK = "struck: ";
 
     private static final List<String> BRANCHES = List.of(
-            "actor systems rebuilt",
             "answers lost",
             "compactions answered",
             "connections given up",
@@ -27,7 +26,6 @@ public final class Coverage {
             "ended by itself: FORGOTTEN",
             "ended by itself: INVARIANT",
             "ended by itself: REMOVED",
-            "former releases dialled",
             "hashes compared",
             "leaders stalled beyond an election time-out",
             "learners added",
@@ -38,13 +36,11 @@ public final class Coverage {
             "members removed",
             "operations searched",
             "outcomes unknown",
-            "packets by Artery",
             "packets clogged",
             "packets cut off",
             "packets doubled",
             "packets frozen",
             "packets lost",
-            "packets lost in a rebuild",
             "packets of the dead",
             "packets reordered",
             "packets replayed late",

@@ -92,7 +92,6 @@ public final class Nemesis {
         actions.put(Fault.BUSY, () -> keepBusy(leaderOrRandom()));
         actions.put(Fault.STORE_STUCK, this::stickStore);
         actions.put(Fault.EXPORT, () -> world.operator().backUp());
-        actions.put(Fault.REBUILD, this::rebuild);
         actions.put(Fault.HAND_OVER, this::handOver);
         actions.put(Fault.DEFRAGMENT, this::defragment);
         actions.put(Fault.DISCONNECT, this::disconnect);
@@ -339,14 +338,6 @@ public final class Nemesis {
                             isNamed ? names.get(random.nextInt(names.size())) : null,
                             random.nextBoolean(),
                             isError);
-        }
-    }
-
-    private void rebuild() {
-        SimMember member = leaderOrRandom();
-        SimMember.Process process = member.process();
-        if (process != null) {
-            world.loop().submit(process.host(), () -> member.rebuild(process));
         }
     }
 

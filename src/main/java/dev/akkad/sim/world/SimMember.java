@@ -41,7 +41,6 @@ public final class SimMember {
 
     static final String KEYSPACE_DISPATCHER = "akkad.keyspace-dispatcher";
 
-    private static final int REBUILD_MILLIS_MAX = 200;
     private static final long HELD_UP_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long BROKEN_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
 
@@ -401,20 +400,6 @@ public final class SimMember {
                         world.network().transport(id, booting.host()),
                         ports(booting),
                         random.split());
-    }
-
-    /** Replaces the actor system of Artery, as after a quarantine. The member's own actors keep running. */
-    void rebuild(Process rebuilding) {
-        world.disturbances().disturbed(id);
-        world.tell("rebuild", name, () -> "process " + starts);
-        world.tally().count("actor systems rebuilt");
-        long outageNanos = TimeUnit.MILLISECONDS.toNanos(random.nextInt(REBUILD_MILLIS_MAX));
-        world.network().interruptArtery(id, outageNanos);
-        world.loop()
-                .later(
-                        rebuilding.host(),
-                        outageNanos,
-                        () -> world.disturbances().disturbed(id));
     }
 
     private MemberSettings settings() {

@@ -85,16 +85,8 @@ final class ActorKillIT {
             "joiner");
 
     /** They get none for minutes, so the test sends them one. */
-    private static final List<String> IDLE = List.of(
-            "reader-history",
-            "compactor",
-            "scrubber",
-            "index-cache",
-            "roster",
-            "quarantine",
-            "peers",
-            "peers-bulk",
-            "reports");
+    private static final List<String> IDLE =
+            List.of("reader-history", "compactor", "scrubber", "index-cache", "quarantine", "peers", "reports");
 
     private static final List<String> ACTORS =
             Stream.of(BUSY, IDLE, Chores.TRANSFER_ACTORS).flatMap(List::stream).toList();

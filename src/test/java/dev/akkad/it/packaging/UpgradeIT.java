@@ -15,11 +15,13 @@ import dev.akkad.it.cluster.Load;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.TestCluster;
 import dev.akkad.it.cluster.Watchers;
+import dev.akkad.it.faults.PeerProxy;
 import dev.akkad.server.flags.ExitCode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -65,6 +67,33 @@ final class UpgradeIT {
                 cluster.awaitSameHash(LIMIT);
                 Evidence.judge(cluster, ops, watchers);
             }
+        }
+    }
+
+    /**
+     * The proxy accepts a connection for a member that is down, and then closes it. The last release takes that for a
+     * peer of the first one, and sends to it through Artery, which this release does not listen to.
+     */
+    @Test
+    void rollsFromTheLastReleaseBehindATcpProxy() {
+        try (TestCluster cluster = TestCluster.create(3);
+                PeerProxy proxy = new PeerProxy(index -> cluster.isAlive(index)
+                        ? OptionalLong.of(cluster.member(index).pid())
+                        : OptionalLong.empty())) {
+            cluster.members().forEach(member -> member.program(released).advertise(proxy.add(member.listener())));
+            cluster.startAll();
+            try (Watchers watchers = Watchers.start(cluster);
+                    Load load = Load.start(cluster)) {
+                load.awaitProgress(WRITES, LIMIT);
+                roll(cluster, load, Program.AKKAD.executable());
+                List<Op> ops = load.stop();
+
+                cluster.awaitSameHash(LIMIT);
+                Evidence.judge(cluster, ops, watchers);
+            }
+            assertThat(cluster.members())
+                    .allSatisfy(
+                            member -> assertThat(member.log()).doesNotContain("old_release", "Failed to deserialize"));
         }
     }
 

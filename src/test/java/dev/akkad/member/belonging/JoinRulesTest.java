@@ -156,9 +156,7 @@ final class JoinRulesTest implements JoinRules.Leader {
     }
 
     @Test
-    void nothingChangesDuringAPauseOrForAnOlderRelease() {
-        JoinRequest older = new JoinRequest("c", urls("c"), 0, 0, 0, 3, List.of(), disk, "", null, "");
-        assertThat(decide(older, true).toString()).contains("older release");
+    void nothingChangesDuringAPause() {
         isPaused = true;
         waits("c", "paused");
     }

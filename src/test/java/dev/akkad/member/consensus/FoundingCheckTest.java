@@ -98,20 +98,6 @@ final class FoundingCheckTest {
     }
 
     @Test
-    void aPeerIsNotSilentWhileItsQuestionWaitsForArtery() {
-        var check = check(3);
-        member.peerState().holdsPayloadsWhile(() -> true);
-        check.run(new RaftCommand.PeerKnows(2, false));
-        askAgain(check, MANY);
-        assertThat(founded).isFalse();
-
-        member.peerState().holdsPayloadsWhile(() -> false);
-        askAgain(check, MANY);
-
-        assertThat(founded).isTrue();
-    }
-
-    @Test
     void warnsOnlyWhileTheMajorityIsMissing() {
         var check = check(3);
         check.run(new RaftCommand.PeerKnows(2, false));

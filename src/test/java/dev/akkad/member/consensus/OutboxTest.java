@@ -143,10 +143,10 @@ final class OutboxTest {
     }
 
     @Test
-    void theLargestEntryReachesAFormerReleaseWhateverElseTheTurnSends() {
+    void theLargestEntryReachesAnUnheardPeerWhateverElseTheTurnSends() {
         sizes.told(PEER, 0);
 
-        outbox.addAll(List.of(sized(1, 3 << 20), sized(2, SizeLimits.FORMER.entryBytesMax()), entries(3, 0)));
+        outbox.addAll(List.of(sized(1, 3 << 20), sized(2, SizeLimits.ASSUMED.entryBytesMax()), entries(3, 0)));
         outbox.flush();
 
         assertThat(sentIndexes()).containsExactly(List.of(1L), List.of(2L), List.of(3L));
@@ -156,7 +156,7 @@ final class OutboxTest {
     @Test
     void anEntryThatThePeerCannotTakeIsCountedAndNotSent() {
         sizes.told(PEER, 0);
-        Message large = sized(2, SizeLimits.FORMER.payloadBytesMax());
+        Message large = sized(2, SizeLimits.ASSUMED.payloadBytesMax());
 
         outbox.addAll(List.of(entries(1, 0), large));
         outbox.flush();
@@ -164,7 +164,7 @@ final class OutboxTest {
         assertThat(drops.count(Drops.Reason.TOO_LARGE)).isOne();
         assertThat(outbox.undeliverable(PEER)).isEqualTo(2);
 
-        sizes.told(PEER, SizeLimits.FORMER.payloadBytesMax());
+        sizes.told(PEER, SizeLimits.ASSUMED.payloadBytesMax());
         send(large);
         assertThat(sentIndexes()).containsExactly(List.of(1L), List.of(2L));
     }

@@ -10,7 +10,6 @@ import dev.akkad.machine.MachineSettings;
 import dev.akkad.machine.MemoryStore;
 import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.machine.request.Outcome;
-import dev.akkad.machine.request.Protocol;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
 import dev.akkad.machine.request.StandbyRequest;
@@ -95,15 +94,12 @@ final class CorruptionChecksTest {
     }
 
     @Test
-    void afterTwoBumpsOnlyAPeerWithTheSameDefinitionOfTheHashIsCompared() {
-        for (Protocol protocol : List.of(Protocol.HISTORY_ID, Protocol.ABORTING_MODE)) {
-            member.peerState().protocols.told(PEER, protocol.number());
-            begin(promotedTwice("own"));
-            respond(PEER, promotedTwice("other"));
-            passReadBarrier();
+    void aPeerThatDiffersAfterTwoBumpsIsFound() {
+        begin(promotedTwice("own"));
+        respond(PEER, promotedTwice("other"));
+        passReadBarrier();
 
-            assertThat(verdict()).hasSize(protocol == Protocol.ABORTING_MODE ? 1 : 0);
-        }
+        assertThat(verdict()).hasSize(1);
     }
 
     private static Machine promotedTwice(String value) {

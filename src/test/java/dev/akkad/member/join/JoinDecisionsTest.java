@@ -55,7 +55,7 @@ final class JoinDecisionsTest {
 
     private static JoinAnswer answer(String peer, SplittableRandom random) {
         Kind kind = random.nextInt(4) > 0 ? oneOf(random, Kind.NEW, Kind.UNDECIDED) : oneOf(random, Kind.values());
-        return JoinAnswer.of(kind, 8, 9).by(oneOf(random, peer, peer, peer, peer, "x", ""), oneOf(random, 0, 3, 3));
+        return JoinAnswer.of(kind, 8, 9).by(oneOf(random, peer, peer, peer, peer, "x"), oneOf(random, 0, 3, 3));
     }
 
     @Test
@@ -122,7 +122,7 @@ final class JoinDecisionsTest {
                 8,
                 7,
                 oneOf(random, 0, 3, 9),
-                random.nextInt(12) == 0 ? List.of() : urls("a"),
+                urls("a"),
                 disk,
                 "",
                 null,

@@ -3,7 +3,6 @@ package dev.akkad.member.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.member.belonging.JoinAnswer;
-import dev.akkad.member.belonging.JoinAnswer.Kind;
 import dev.akkad.member.belonging.JoinRequest;
 import dev.akkad.member.belonging.JoinRequest.State;
 import dev.akkad.member.settings.AutopilotSettings;
@@ -47,23 +46,13 @@ final class JoinerTest {
     }
 
     @Test
-    void aLeaderOfAnOlderReleaseIsAskedInItsOwnTerms() {
-        assertThat(c.decide(fromOlder(Kind.RUNNING, 9))).isEqualTo(new Joiner.Remember());
-        assertThat(c.requests(0, 0, false).values()).allMatch(request -> request.lostId() == 9);
-        assertThat(c.decide(fromOlder(Kind.ADDED, 10))).isInstanceOf(Joiner.Wait.class);
-        assertThat(c.decide(fromOlder(Kind.ADDING, 0))).isInstanceOf(Joiner.Wait.class);
-        assertThat(c.decide(fromOlder(Kind.ADDED, 11))).isEqualTo(new Joiner.Join(8, 11));
-    }
-
-    @Test
-    void aRemovedMemberIsNotRecognizedByAnOlderReleaseAndExits() {
+    void aRemovedMemberAsksAsTheLastReleaseExpects() {
         Joiner removed = joiner("c", 7, State.REMOVED);
         JoinRequest request = removed.requests(0, 0, false).get("a");
 
         assertThat(request.token()).isNotZero();
         assertThat(request.clusterId()).isNotEqualTo(8);
         assertThat(request.hasToken(0)).isTrue();
-        assertThat(removed.decide(fromOlder(Kind.UNDECIDED, 0))).isEqualTo(new Joiner.GiveUp(Kind.DISMISSED));
     }
 
     @Test
@@ -108,10 +97,6 @@ final class JoinerTest {
                 .isFalse();
         assertThat(SECRET.hasSigned(JoinRequest.claim("c", own.peerUrls(), 7), own.signature()))
                 .isFalse();
-    }
-
-    private static SortedMap<String, JoinAnswer> fromOlder(Kind kind, long id) {
-        return new TreeMap<>(Map.of("a", JoinAnswer.of(kind, 8, id)));
     }
 
     private Joiner.Decision round(Joiner asker) {

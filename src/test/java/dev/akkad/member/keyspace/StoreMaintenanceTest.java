@@ -11,7 +11,6 @@ import dev.akkad.machine.Machine;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.machine.request.Outcome;
-import dev.akkad.machine.request.Protocol;
 import dev.akkad.machine.request.Request;
 import dev.akkad.member.MemberContexts;
 import dev.akkad.member.codec.SampleReport;
@@ -193,7 +192,6 @@ final class StoreMaintenanceTest {
         assertThat(pin.isHeld()).as("while the other voter's heap is unknown").isTrue();
 
         long now = clock.monotonicMillis();
-        member.peerState().protocols.told(2, Protocol.CURRENT.number());
         member.peerState().connections.heard(2, now);
         member.peerState().reports.told(2, SampleReport.of(report -> report.heapBytes = small.heapBytes()), now);
         keyspace.run(StoreMaintenance.CompactSome.INSTANCE);

@@ -10,11 +10,9 @@ import dev.akkad.machine.request.AuthRequest;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.machine.request.Principal;
-import dev.akkad.machine.request.Protocol;
 import dev.akkad.machine.request.Request;
 import dev.akkad.member.codec.PeerMessage;
 import dev.akkad.member.protocol.LeaseCommand;
-import dev.akkad.member.state.PeerProtocols;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -61,7 +59,7 @@ final class LeaseCallersTest {
     }
 
     @Test
-    void aFormerReleaseIsTrustedOnlyOnceItHasPublishedItself() {
+    void aMemberThatNamesItselfIsTrustedOnlyOnceItHasPublishedItself() {
         assertThat(LeaseCallers.refusal(machine, PUBLISHED, keepAlive(Principal.SELF)))
                 .isNull();
         assertThat(LeaseCallers.refusal(machine, JOINING, keepAlive(Principal.SELF)))
@@ -69,15 +67,8 @@ final class LeaseCallersTest {
     }
 
     @Test
-    void theCallerIsNamedUnlessTheLeaderIsKnownToBeOfAFormerRelease() {
-        PeerProtocols protocols = new PeerProtocols();
-        LeaseCommand call = keepAlive(Principal.NOBODY);
-        assertThat(LeaseCallers.forwarded(call, PUBLISHED, protocols))
+    void aForwardedCallNamesItsCaller() {
+        assertThat(LeaseCallers.forwarded(keepAlive(Principal.NOBODY)))
                 .isEqualTo(new PeerMessage.KeepAliveRequest(1, LEASE, Principal.NOBODY));
-
-        protocols.told(PUBLISHED, Protocol.REPORTS.number());
-
-        assertThat(LeaseCallers.forwarded(call, PUBLISHED, protocols))
-                .isEqualTo(new PeerMessage.KeepAliveRequest(1, LEASE, Principal.SELF));
     }
 }

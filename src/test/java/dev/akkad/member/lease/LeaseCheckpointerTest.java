@@ -143,19 +143,6 @@ final class LeaseCheckpointerTest {
         assertThat(remainingAfterElection()).isEqualTo(WHOLE);
     }
 
-    @Test
-    void besideTheFirstReleaseCheckpointsAreOnlyCleared() {
-        pass(10);
-        commit();
-        member.peerState().protocols.told(8, Protocol.FIRST.number());
-        pass(20);
-        assertThat(commit()).isZero();
-        renew();
-        commit();
-        assertThat(renewals).hasSize(1);
-        assertThat(remainingAfterElection()).isEqualTo(WHOLE);
-    }
-
     private void elect(Duration interval, boolean established) {
         Clock clock = new Clock() {
             @Override

@@ -18,7 +18,6 @@ import dev.akkad.machine.request.AuthRequest;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Principal;
-import dev.akkad.machine.request.Protocol;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
 import dev.akkad.machine.request.StandbyState;
@@ -182,17 +181,6 @@ final class LeaseManagerTest {
                 .containsExactly(
                         new PeerMessage.LeaseOrderResponse(5, false, List.of()),
                         new PeerMessage.LeaseOrderResponse(6, true, List.of(3L, 2L)));
-    }
-
-    @Test
-    void aLeaderOfAnOlderReleaseIsNotAskedForTheOrder() {
-        knowsALease(3);
-        member.raftState().publishView(new RaftView(TERM, 8, 0, 0, 0, false));
-        member.peerState().protocols.told(8, Protocol.STANDBY.number());
-        listByExpiry();
-
-        client.expectMessage(new Outcome.Refused(EtcdError.NO_LEADER));
-        assertThat(sent).isEmpty();
     }
 
     @Test

@@ -77,7 +77,7 @@ final class LeaseMessagesTest {
     void aResponseThatThePeerCannotTakeIsCounted() {
         member.peerState().sizes.told(2, 0);
 
-        messages.send(2, keys(1, SizeLimits.FORMER.payloadBytesMax()));
+        messages.send(2, keys(1, SizeLimits.ASSUMED.payloadBytesMax()));
 
         assertThat(lanes).isEmpty();
         assertThat(member.env().meters().peers().drops.count(Drops.Reason.TOO_LARGE))

@@ -1,7 +1,6 @@
 package dev.akkad.member.link;
 
 import static dev.akkad.member.link.Connection.Ending.LOST;
-import static dev.akkad.member.link.Connection.Ending.NO_GREETING;
 import static dev.akkad.member.remote.PeerTransport.Lane.ENTRIES;
 import static dev.akkad.member.remote.PeerTransport.Lane.RAFT;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -27,7 +26,7 @@ final class PeerLinksTest {
 
     private final List<String> done = new ArrayList<>();
     private final List<Connection> dialled = new ArrayList<>();
-    private PeerLinks links = new PeerLinks(new Greeting(CLUSTER, SELF), TIMING, SizeLimits.FORMER, new Recorder());
+    private PeerLinks links = new PeerLinks(new Greeting(CLUSTER, SELF), TIMING, SizeLimits.ASSUMED, new Recorder());
     private final List<Long> disconnected = new ArrayList<>();
     private long now;
     private long queued;
@@ -68,7 +67,7 @@ final class PeerLinksTest {
     @Test
     void aBrokenConnectionForHeartbeatsIsDialledAgainAtOnceButNotInALoop() {
         links = new PeerLinks(
-                new Greeting(CLUSTER, SELF), TIMING.withFastFailover(true), SizeLimits.FORMER, new Recorder());
+                new Greeting(CLUSTER, SELF), TIMING.withFastFailover(true), SizeLimits.ASSUMED, new Recorder());
         meet();
         Connection first = connect(RAFT);
         pass(100);
@@ -82,16 +81,17 @@ final class PeerLinksTest {
     }
 
     @Test
-    void aPeerThatExitsIsNotTakenForAFormerRelease() {
+    void aPeerThatExitsIsNotTakenForOneThatRefuses() {
         links = new PeerLinks(
-                new Greeting(CLUSTER, SELF), TIMING.withFastFailover(true), SizeLimits.FORMER, new Recorder());
+                new Greeting(CLUSTER, SELF), TIMING.withFastFailover(true), SizeLimits.ASSUMED, new Recorder());
         meet();
         links.onEnded(connect(RAFT), Connection.Ending.LOST, now);
         send(RAFT, "a");
 
-        links.onEnded(last(), Connection.Ending.NO_GREETING, now);
+        links.onEnded(last(), Connection.Ending.REFUSED, now);
+        pass(TIMING.electionMillis() / 2);
 
-        assertThat(done).containsExactly("dial 2 http://a:1");
+        assertThat(done).containsExactly("dial 2 http://a:1", "dial 3 http://a:1");
     }
 
     @Test
@@ -117,49 +117,9 @@ final class PeerLinksTest {
     }
 
     @Test
-    void aPeerThatDoesNotGreetIsServedByArteryAndAskedAgain() {
-        send(RAFT, "a");
-        links.onEnded(last(), NO_GREETING, now);
-        send(ENTRIES, "b");
-        pass(9_999);
-        assertThat(done).containsExactly("dial 1 http://a:1", "artery a", "artery b");
-
-        done.clear();
-        pass(1);
-        send(RAFT, "c");
-        links.onGreeting(last(), new Greeting(CLUSTER, PEER), now);
-        send(RAFT, "d");
-
-        assertThat(done).containsExactly("dial 2 http://a:1", "artery c", "introduce 2", "write 2 d");
-    }
-
-    @Test
-    void aPeerThatIsHeardOnlyByArteryIsAnsweredThere() {
-        send(RAFT, "a");
-        links.onEnded(last(), LOST, now);
-
-        links.onHeardByArtery(PEER, now);
-
-        assertThat(done).containsExactly("dial 1 http://a:1", "artery a");
-    }
-
-    @Test
-    void nothingPilesUpInArteryForAFormerReleaseThatIsGone() {
-        send(RAFT, "a");
-        links.onEnded(last(), NO_GREETING, now);
-        pass(TIMING.askAgainMillis());
-        links.onEnded(last(), LOST, now);
-        done.clear();
-
-        send(RAFT, "b");
-
-        assertThat(done).isEmpty();
-    }
-
-    @Test
     void aPeerThatDialsUsIsDialledWithoutAPause() {
         send(RAFT, "a");
-        links.onEnded(last(), NO_GREETING, now);
+        links.onEnded(last(), Connection.Ending.REFUSED, now);
         done.clear();
 
         assertThat(introduce(PEER)).isEqualTo(Admission.ADMITTED);
@@ -182,7 +142,7 @@ final class PeerLinksTest {
     @Test
     void aLongerTimeOutKeepsASilentConnection() {
         links = new PeerLinks(
-                new Greeting(CLUSTER, SELF), TIMING.withSilence(20_000), SizeLimits.FORMER, new Recorder());
+                new Greeting(CLUSTER, SELF), TIMING.withSilence(20_000), SizeLimits.ASSUMED, new Recorder());
         meet();
         connect(RAFT);
         pass(500);
@@ -300,7 +260,7 @@ final class PeerLinksTest {
     @Test
     void whatWaitsForASlowPeerIsBounded() {
         connect(ENTRIES);
-        queued = SizeLimits.FORMER.queuedBytesMax();
+        queued = SizeLimits.ASSUMED.queuedBytesMax();
 
         send(ENTRIES, "a");
 
@@ -379,7 +339,8 @@ final class PeerLinksTest {
         links.send(101, RAFT, CompositeBytes.of(Bytes.utf8("known")), now);
         send(RAFT, "a member");
 
-        assertThat(done).containsExactly("artery forgotten", "dial 1 http://s:101", "dial 2 http://a:1");
+        assertThat(done).containsExactly("dial 1 http://s:101", "dial 2 http://a:1");
+        assertThat(dropped).isOne();
     }
 
     @Test
@@ -432,11 +393,6 @@ final class PeerLinksTest {
         @Override
         public void disconnected(long peer) {
             disconnected.add(peer);
-        }
-
-        @Override
-        public void sendByArtery(long to, Lane lane, Bytes payload) {
-            done.add("artery " + payload.utf8());
         }
 
         @Override

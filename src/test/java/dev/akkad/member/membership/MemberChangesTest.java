@@ -198,7 +198,7 @@ final class MemberChangesTest {
     }
 
     @Test
-    void aFormerReleaseIsTrustedOnlyOnceItHasPublishedItself() {
+    void aMemberThatNamesItselfIsTrustedOnlyOnceItHasPublishedItself() {
         Step step = raft.step(new Input.Propose(Collections.nCopies(4, Bytes.utf8("auth"))));
         raft.step(new Input.Persisted(step.sequence()));
         List.of(

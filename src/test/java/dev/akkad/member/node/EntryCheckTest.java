@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 final class EntryCheckTest {
     private static final int LIMIT = 50 << 20;
-    private static final int FORMER = SizeLimits.FORMER.entryBytesMax();
+    private static final int ASSUMED = SizeLimits.ASSUMED.entryBytesMax();
     private static final long LEARNER = 4;
     private static final List<MemberRecord> MEMBERS = List.of(member(1), member(2), member(3), member(LEARNER));
 
@@ -29,11 +29,11 @@ final class EntryCheckTest {
     }
 
     @Test
-    void oneMemberOfAFormerReleaseSetsTheLimitUntilItIsUpgraded() {
+    void theSmallestHeapSetsTheLimit() {
         peers.sizes.told(2, LIMIT);
-        peers.sizes.told(3, 0);
-        assertThat(refusal(FORMER)).isEmpty();
-        assertThat(refusal(FORMER + 1)).contains(EtcdError.REQUEST_TOO_LARGE);
+        peers.sizes.told(3, ASSUMED);
+        assertThat(refusal(ASSUMED)).isEmpty();
+        assertThat(refusal(ASSUMED + 1)).contains(EtcdError.REQUEST_TOO_LARGE);
 
         peers.sizes.told(3, LIMIT + 1);
         assertThat(refusal(LIMIT)).isEmpty();
@@ -60,12 +60,12 @@ final class EntryCheckTest {
     }
 
     @Test
-    void whatAFormerReleaseCannotTakeNeedsAMajorityThatIsKnownToTakeIt() {
+    void whatAnUnheardMemberMayNotTakeNeedsAMajorityThatIsKnownToTakeIt() {
         peers.sizes.told(LEARNER, LIMIT);
-        assertThat(refusal(FORMER)).isEmpty();
-        assertThat(refusal(FORMER + 1)).contains(EtcdError.UNHEALTHY);
+        assertThat(refusal(ASSUMED)).isEmpty();
+        assertThat(refusal(ASSUMED + 1)).contains(EtcdError.UNHEALTHY);
 
         peers.sizes.told(2, LIMIT);
-        assertThat(refusal(FORMER + 1)).isEmpty();
+        assertThat(refusal(ASSUMED + 1)).isEmpty();
     }
 }

@@ -9,7 +9,6 @@ import dev.akkad.machine.request.AuthRequest;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.machine.request.Principal;
-import dev.akkad.machine.request.Protocol;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.StandbyRequest;
 import dev.akkad.member.MemberContexts;
@@ -67,7 +66,6 @@ final class HeapRoomTest {
         report.heapDataBytes = dataBytes;
         report.stuckMillis = stuckMillis;
         nowMillis += 1000;
-        member.peerState().protocols.told(2, Protocol.CURRENT.number());
         member.peerState().connections.heard(2, nowMillis);
         member.peerState().reports.told(2, report.toReport(), nowMillis);
     }
@@ -103,15 +101,6 @@ final class HeapRoomTest {
         found(true, SMALL.limitBytes());
 
         assertThat(submit(PUT)).isNull();
-    }
-
-    @Test
-    void nothingIsRefusedWhileAVoterRunsAnOlderRelease() {
-        found(false, SMALL.limitBytes());
-        member.peerState().protocols.told(3, Protocol.ABORTING_MODE.number());
-
-        assertThat(submit(PUT)).isNull();
-        assertThat(submit(MachineKit.delete(MachineKit.ALL))).isNull();
     }
 
     @Test

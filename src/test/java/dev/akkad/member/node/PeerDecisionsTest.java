@@ -9,6 +9,7 @@ import dev.akkad.DecisionRecord;
 import dev.akkad.LoggedLines;
 import dev.akkad.Quiet;
 import dev.akkad.lineage.Lineage;
+import dev.akkad.machine.request.Protocol;
 import dev.akkad.member.DrawnMember;
 import dev.akkad.member.codec.Candidacy;
 import dev.akkad.member.codec.PeerMessage;
@@ -85,7 +86,7 @@ final class PeerDecisionsTest {
         return new PeerMessage.RoundTrip(
                 oneOf(random, 0, 5),
                 random.nextBoolean(),
-                0,
+                Protocol.CURRENT.number(),
                 of.snapshot(),
                 0,
                 0,

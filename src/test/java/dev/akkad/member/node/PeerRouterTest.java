@@ -6,7 +6,9 @@ import akka.actor.testkit.typed.javadsl.TestInbox;
 import dev.akkad.base.Bytes;
 import dev.akkad.lineage.Lineage;
 import dev.akkad.machine.request.EtcdError;
+import dev.akkad.machine.request.Protocol;
 import dev.akkad.member.MemberContexts;
+import dev.akkad.member.codec.Candidacy;
 import dev.akkad.member.codec.PeerCodec;
 import dev.akkad.member.codec.PeerMessage;
 import dev.akkad.member.meter.Drops;
@@ -18,6 +20,8 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The codec thread stands still here, as it does while Jackson loads. */
 final class PeerRouterTest {
@@ -106,6 +110,44 @@ final class PeerRouterTest {
         member.raftState().publishView(new RaftView(2, 3, 0, 0, 0, false));
         router.misaddressed(2);
         assertThat(sent).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"FIRST", "HEAP_ACCOUNT"})
+    void aPeerBeforeTheLastReleaseIsNeitherHeardNorAnsweredUntilItIsUpgraded(Protocol old) {
+        router.receive(2, ping(old));
+        router.receive(2, PeerCodec.encode(FREQUENT));
+
+        assertThat(sent).isEmpty();
+        assertThat(guardian.hasMessages()).isFalse();
+        assertThat(refusals()).isEqualTo(2);
+
+        router.receive(2, ping(Protocol.OLDEST_PEER));
+        router.receive(2, PeerCodec.encode(FREQUENT));
+
+        assertThat(sent).singleElement().isInstanceOf(PeerMessage.RoundTrip.class);
+        assertThat(guardian.getAllReceived()).containsExactly(new GuardianCommand.FromPeer(2, FREQUENT));
+    }
+
+    @Test
+    void ofThePeersThatSendThroughArteryOnlyTheFirstReleaseIsReported() {
+        OldPeers oldPeers = new OldPeers(member);
+
+        oldPeers.onArteryPayload(2, ping(Protocol.OLDEST_PEER));
+        oldPeers.onArteryPayload(2, Bytes.utf8("a part of a payload"));
+        assertThat(refusals()).isZero();
+
+        oldPeers.onArteryPayload(3, ping(Protocol.FIRST));
+        assertThat(refusals()).isOne();
+    }
+
+    private long refusals() {
+        return member.env().meters().peers().drops.count(Drops.Reason.OLD_RELEASE);
+    }
+
+    private static Bytes ping(Protocol protocol) {
+        return PeerCodec.encode(
+                new PeerMessage.RoundTrip(7, false, protocol.number(), 0, 0, 0, false, false, Candidacy.NONE, 0));
     }
 
     private Bytes echo(long sentNanos) {

@@ -44,7 +44,6 @@ final class Setting {
     Fitness fitness = Fitness.FIT;
     Claim claim = Claim.NONE;
     Facts.Belonging belonging = Facts.Belonging.MEMBER;
-    OptionalLong older = OptionalLong.empty();
 
     @Nullable
     Obstacle access;

@@ -17,7 +17,6 @@ import dev.akkad.raft.ConfigChange;
 import dev.akkad.raft.Membership;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -46,10 +45,6 @@ final class StatusRulesTest {
                         "never had a peer",
                         noFailover(Obstacle.NO_PEER, 1),
                         s -> s.membership = Membership.ofVoters(List.of(1L))),
-                row("an older peer", noFailover(Obstacle.OLD_RELEASE, 2), s -> {
-                    s.membership = TWO;
-                    s.older = OptionalLong.of(2);
-                }),
                 row("a peer that follows and never reports", noFailover(Obstacle.NOT_CONFIGURED, 2), s -> {
                     s.membership = TWO;
                     s.hearsPeer = false;
@@ -120,7 +115,7 @@ final class StatusRulesTest {
         Setting setting = new Setting();
         change.accept(setting);
 
-        assertThat(StatusRules.of(setting.facts(), REVISION, setting.older)).isEqualTo(Optional.ofNullable(expected));
+        assertThat(StatusRules.of(setting.facts(), REVISION)).isEqualTo(Optional.ofNullable(expected));
     }
 
     private static Arguments row(String name, @Nullable PairStatus expected, Consumer<Setting> change) {

@@ -10,18 +10,16 @@ import dev.akkad.member.meter.Drops;
 import dev.akkad.member.remote.PeerTransport;
 import dev.akkad.member.remote.RemoteSettings;
 import java.io.IOException;
-import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** A peer port without an actor system behind it, with everything that it received or left to Artery. */
+/** A peer port without an actor system behind it, with everything that it received. */
 final class Peer implements AutoCloseable {
     static final long CLUSTER = 0x7ea1;
     static final SizeLimits SIZES = new SizeLimits(33 << 20);
 
     final BlockingQueue<Bytes> received = new LinkedBlockingQueue<>();
-    final BlockingQueue<Bytes> leftToArtery = new LinkedBlockingQueue<>();
     final BlockingQueue<Long> turnedAway = new LinkedBlockingQueue<>();
     final BlockingQueue<Long> disconnected = new LinkedBlockingQueue<>();
     final BlockingQueue<Long> suspected = new LinkedBlockingQueue<>();
@@ -33,12 +31,12 @@ final class Peer implements AutoCloseable {
         port = PeerPort.open(
                 new Greeting(clusterId, id),
                 settings,
-                new PeerLinks.Timing(200, 60_000, 500).withFastFailover(true),
+                new PeerLinks.Timing(200, 60_000).withFastFailover(true),
                 SIZES,
                 new Drops(),
                 failures::add);
         port.advertise(settings);
-        transport = port.transport(new Artery());
+        transport = port.transport();
         transport.receiver(new PeerTransport.Receiver() {
             @Override
             public void receive(long from, Bytes payload) {
@@ -74,18 +72,5 @@ final class Peer implements AutoCloseable {
     public void close() {
         port.close();
         assertThat(failures).isEmpty();
-    }
-
-    private final class Artery implements PeerTransport {
-        @Override
-        public void send(long to, Lane lane, Bytes payload) {
-            leftToArtery.add(payload);
-        }
-
-        @Override
-        public void receiver(Receiver receiver) {}
-
-        @Override
-        public void resolve(long memberId, List<String> peerUrls) {}
     }
 }

@@ -8,6 +8,7 @@ import static dev.akkad.member.remote.PeerTransport.Lane.RAFT;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.ActorSystem;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
@@ -25,11 +26,12 @@ import dev.akkad.member.link.Introduction;
 import dev.akkad.member.meter.ActorMeters;
 import dev.akkad.member.meter.Drops.Reason;
 import dev.akkad.member.remote.AddressCheck;
+import dev.akkad.member.remote.ClusterReports;
+import dev.akkad.member.remote.PeerAddress;
 import dev.akkad.member.remote.PeerRejections;
 import dev.akkad.member.remote.PeerTransport;
-import dev.akkad.member.remote.RemoteConfig;
 import dev.akkad.member.remote.RemoteSettings;
-import dev.akkad.member.remote.legacy.ArteryPeerTransport;
+import dev.akkad.member.remote.ReportEnvelope;
 import dev.akkad.member.supervision.BehaviorDecorator;
 import dev.akkad.member.supervision.Supervision;
 import dev.akkad.tls.Protocols;
@@ -81,7 +83,6 @@ final class PeerPortTest {
     private Path directory;
 
     private Pki authority;
-    private ActorSystem<Void> lastSystem;
 
     @AfterEach
     void close() throws Exception {
@@ -165,7 +166,6 @@ final class PeerPortTest {
         }
         two.transport.send(1, RAFT, HELLO);
         assertThat(next(one.received)).as("answered where it said that it is").isEqualTo(HELLO);
-        assertThat(one.leftToArtery).isEmpty();
     }
 
     @ParameterizedTest
@@ -455,9 +455,7 @@ final class PeerPortTest {
         one.transport.send(2, RAFT, HELLO);
         Eventually.holds("ours is refused", () -> refusals() == 1);
         // With another address, because the same reason is logged only once.
-        PeerTransport former = artery(one, 1, settings(1, "IP:127.0.0.8", AddressCheck.Settings.OFF));
-        former.resolve(2, url(2));
-        former.send(2, RAFT, HELLO);
+        reportToTwo(artery(one, 1, settings(1, "IP:127.0.0.8", AddressCheck.Settings.OFF)));
         Eventually.holds("Artery's is refused", () -> refusals() >= 2);
 
         assertThat(two.received).isEmpty();
@@ -505,22 +503,16 @@ final class PeerPortTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     @Group.Units
-    void arteryIsReachedThroughThePortAndAloneCountsAsAFormerRelease(boolean tls) throws Exception {
+    void arteryIsReachedThroughThePort(boolean tls) throws Exception {
         useTls(tls);
         Peer one = peer(1);
         Peer two = peer(2);
-        PeerTransport former = artery(one, 1, settings(1));
+        ActorSystem<?> sender = artery(one, 1, settings(1));
         artery(two, 2, settings(2));
-        Bytes large = Bytes.wrap(new byte[3_000_000]);
 
-        former.resolve(2, url(2));
-        former.send(2, BULK, large);
-        assertThat(next(two.received).length()).isEqualTo(large.length());
+        reportToTwo(sender);
 
-        int bound = RemoteConfig.boundAddress(lastSystem).getPort();
-        one.transport.resolve(2, List.of((tls ? "https" : "http") + "://127.0.0.1:" + bound));
-        one.transport.send(2, RAFT, HELLO);
-        assertThat(next(one.leftToArtery)).isEqualTo(HELLO);
+        assertThat(next(two.received)).isEqualTo(HELLO);
     }
 
     @Test
@@ -542,54 +534,30 @@ final class PeerPortTest {
         }
     }
 
-    /** The order of {@code Remoting}: the new system takes over, then the old one ends. */
-    @Test
-    @Group.Units
-    void nothingThatIsSentByArteryIsLostWhileItsSystemIsReplaced() throws Exception {
-        useTls(false);
-        Peer one = peer(1);
-        Peer two = peer(2);
-        PeerTransport former = artery(two, 2, settings(2));
-        ArteryPeerTransport moving = artery(one, 1, settings(1));
-        ActorSystem<?> old = lastSystem;
-        moving.resolve(2, url(2));
-        moving.send(2, RAFT, HELLO);
-        assertThat(next(two.received)).isEqualTo(HELLO);
-
-        ActorSystem<?> started = system(one, settings(1));
-        moving.send(2, RAFT, Bytes.utf8("before"));
-        moving.moveTo(started);
-        moving.send(2, RAFT, Bytes.utf8("after"));
-        old.terminate();
-
-        assertThat(List.of(next(two.received).utf8(), next(two.received).utf8()))
-                .containsExactlyInAnyOrder("before", "after");
-        old.getWhenTerminated().toCompletableFuture().join();
-        Eventually.holds("the new system receives", () -> {
-            former.send(1, RAFT, HELLO);
-            return HELLO.equals(one.received.poll());
-        });
+    private void reportToTwo(ActorSystem<?> sender) {
+        ActorRefResolver.get(sender)
+                .<ReportEnvelope>resolveActorRef(
+                        PeerAddress.ofUrl(url(2).get(0)).actor("akkad-reports"))
+                .tell(new ReportEnvelope(CLUSTER, 1, HELLO));
     }
 
     private ActorSystem<?> system(Peer peer, RemoteSettings settings) {
-        ActorSystem<Void> system = peer.port.newSystem(settings, true);
+        ActorSystem<Void> system = peer.port.newSystem(settings);
         opened.push(() -> {
             system.terminate();
             system.getWhenTerminated().toCompletableFuture().join();
         });
-        lastSystem = system;
         peer.port.relayTo(system);
         return system;
     }
 
-    private ArteryPeerTransport artery(Peer peer, long id, RemoteSettings settings) {
+    private ActorSystem<?> artery(Peer peer, long id, RemoteSettings settings) {
         ActorSystem<?> system = system(peer, settings);
         Supervision supervision =
                 new Supervision(BehaviorDecorator.NONE, new ActorMeters(), () -> 0, (ending, reason) -> {});
-        ArteryPeerTransport artery = ArteryPeerTransport.start(
-                system, supervision, peer.port.traffic(), CLUSTER, id, 0, settings::arteryReaches);
-        artery.receiver((from, payload) -> peer.received.add(payload));
-        return artery;
+        PeerTransport.Receiver receiver = (from, payload) -> peer.received.add(payload);
+        var unused = ClusterReports.start(system, supervision, CLUSTER, id, receiver, receiver);
+        return system;
     }
 
     @Test

@@ -16,9 +16,9 @@ import dev.akkad.it.cluster.Shell;
 import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.link.Greeting;
 import dev.akkad.member.remote.AddressCheck;
-import dev.akkad.member.remote.ClusterInfo;
 import dev.akkad.member.remote.PeerRejections;
 import dev.akkad.member.remote.RemoteSettings;
+import dev.akkad.member.remote.Roster;
 import dev.akkad.tls.Protocols;
 import dev.akkad.tls.TlsContext;
 import dev.akkad.tls.TlsException;
@@ -97,8 +97,7 @@ final class PeerSchemesTest {
         for (String url : List.of(http, https)) {
             try (Peer peer = sendingTo(url, tls(pair))) {
                 assertThat(next(both.received)).isEqualTo(HELLO);
-                assertThat(peer.port.askMembers(List.of(url)).get())
-                        .isEqualTo(new ClusterInfo.Answer(CLUSTER, MEMBERS));
+                assertThat(peer.port.askMembers(List.of(url)).get()).isEqualTo(new Roster(CLUSTER, MEMBERS));
             }
         }
     }
@@ -140,7 +139,6 @@ final class PeerSchemesTest {
     private void assertRefused(String url, @Nullable TlsContext tls, String line) throws IOException {
         try (Peer peer = sendingTo(url, tls)) {
             Eventually.holds(line, () -> rejections.all().toString().contains(line));
-            assertThat(peer.leftToArtery).isEmpty();
         }
         assertThat(both.received).isEmpty();
     }

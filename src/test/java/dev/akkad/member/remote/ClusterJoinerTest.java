@@ -12,8 +12,6 @@ import dev.akkad.Group;
 import dev.akkad.Ports;
 import dev.akkad.Slow;
 import dev.akkad.base.Bytes;
-import dev.akkad.member.meter.Drops;
-import dev.akkad.member.remote.PeerTransport.Lane;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -81,7 +79,7 @@ class ClusterJoinerTest {
         startAll(2);
         leader(0);
 
-        Node.sendUntilReceived(nodes.get(0), nodes.get(1), Lane.RAFT, Bytes.utf8("Raft needs no cluster"));
+        Node.sendUntilReceived(nodes.get(0), nodes.get(1), Bytes.utf8("Artery needs no cluster"));
         assertThat(ClusterNode.all(nodes.get(0).system)).isEmpty();
         assertThat(ClusterNode.all(nodes.get(1).system)).isEmpty();
     }
@@ -141,11 +139,9 @@ class ClusterJoinerTest {
         leader(1);
         Node one = nodes.get(0);
         Node two = nodes.get(1);
-        assertThat(Node.sendUntilReceived(one, two, Lane.RAFT, Bytes.utf8("append"))
-                        .from())
+        assertThat(Node.sendUntilReceived(one, two, Bytes.utf8("append")).from())
                 .isEqualTo(1);
-        assertThat(Node.sendUntilReceived(two, one, Lane.RAFT, Bytes.utf8("appended"))
-                        .from())
+        assertThat(Node.sendUntilReceived(two, one, Bytes.utf8("appended")).from())
                 .isEqualTo(2);
 
         // The third comes back: now even the cluster is whole again.
@@ -221,7 +217,7 @@ class ClusterJoinerTest {
 
         String reason = null;
         for (int i = 0; i < 200 && reason == null; i++) {
-            two.transport.send(1, Lane.RAFT, Bytes.utf8("anybody?"));
+            two.send(one, Bytes.utf8("anybody?"));
             reason = two.rebuilds.poll(100, TimeUnit.MILLISECONDS);
         }
         assertThat(reason).contains("quarantined by akka://akkad@127.0.0.1:" + ports.get(0));
@@ -231,7 +227,7 @@ class ClusterJoinerTest {
 
         restart(2);
         leader(1);
-        assertThat(Node.sendUntilReceived(nodes.get(1), one, Lane.RAFT, Bytes.utf8("new uid"))
+        assertThat(Node.sendUntilReceived(nodes.get(1), one, Bytes.utf8("new uid"))
                         .from())
                 .isEqualTo(2);
         allUp(2);
@@ -296,10 +292,8 @@ class ClusterJoinerTest {
             stranger.membersAre(wrong);
             stranger.leaderIs(1);
 
-            Eventually.holds("a foreign frame is counted", () -> {
-                stranger.transport.send(1, Lane.RAFT, Bytes.utf8("hello"));
-                return nodes.get(0).transport.traffic().drops().count(Drops.Reason.MISADDRESSED) > 0;
-            });
+            // Artery delivers in order, so the member has had the stranger's question when it has this report.
+            Node.sendUntilReceived(stranger, nodes.get(0), Node.CLUSTER, Bytes.utf8("hello"));
 
             assertThat(ClusterNode.all(stranger.system)).isEmpty();
             assertThat(ClusterNode.all(nodes.get(0).system)).hasSize(1);

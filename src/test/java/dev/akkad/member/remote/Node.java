@@ -1,6 +1,7 @@
 package dev.akkad.member.remote;
 
 import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Behaviors;
 import com.typesafe.config.Config;
@@ -8,34 +9,28 @@ import com.typesafe.config.ConfigFactory;
 import dev.akkad.base.Bytes;
 import dev.akkad.it.cluster.Deaths;
 import dev.akkad.member.meter.ActorMeters;
-import dev.akkad.member.meter.Drops;
-import dev.akkad.member.remote.PeerTransport.Lane;
-import dev.akkad.member.remote.legacy.ArteryPeerTransport;
 import dev.akkad.member.supervision.Supervision;
-import dev.akkad.member.system.SystemClock;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 
-/** The remoting of one member of a former release on loopback, with everything it received. */
+/** The remoting of one member on loopback, with everything it received. */
 public final class Node implements AutoCloseable {
     public static final long CLUSTER = 0x7ea1;
-    private static final AtomicLong NEXT_STREAM = new AtomicLong(1L << 40);
+    static final String INBOX = "akkad-reports";
 
     public record Received(long from, Bytes payload) {}
 
     final Deaths deaths = new Deaths();
     final Supervision supervision = new Supervision(deaths.of(0), new ActorMeters(), () -> 0, (ending, reason) -> {});
     final long id;
+    private final long clusterId;
     public final String peerUrl;
     public final ActorSystem<Void> system;
-    public final ArteryPeerTransport transport;
     final ActorRef<JoinerCommand> joiner;
     public final BlockingQueue<Received> received = new LinkedBlockingQueue<>();
     public final BlockingQueue<String> rebuilds = new LinkedBlockingQueue<>();
@@ -43,17 +38,11 @@ public final class Node implements AutoCloseable {
 
     public Node(long clusterId, long id, int port) {
         this.id = id;
+        this.clusterId = clusterId;
         this.peerUrl = peerUrl(port);
         system = ActorSystem.create(Behaviors.empty(), RemoteConfig.SYSTEM, config(port));
-        transport = ArteryPeerTransport.start(
-                system,
-                supervision,
-                new PeerTraffic(new Drops(), new SystemClock()),
-                clusterId,
-                id,
-                NEXT_STREAM.getAndAdd(1L << 20),
-                PeerUrls::isTcp);
-        transport.receiver((from, payload) -> received.add(new Received(from, payload)));
+        PeerTransport.Receiver receiver = (from, payload) -> received.add(new Received(from, payload));
+        var unused = ClusterReports.start(system, supervision, clusterId, id, receiver, receiver);
         RemoteListener listener = new RemoteListener() {
             @Override
             public void rebuildNeeded(String reason) {
@@ -90,10 +79,25 @@ public final class Node implements AutoCloseable {
         return "http://127.0.0.1:" + port;
     }
 
-    /** Resends until the other has it, as Raft does: messages may be lost while a connection is being made. */
-    public static Received sendUntilReceived(Node from, Node to, Lane lane, Bytes payload) throws InterruptedException {
+    /** As a report, but whether or not the other is a node of the same Akka Cluster. */
+    void send(Node to, Bytes payload) {
+        send(to, clusterId, payload);
+    }
+
+    private void send(Node to, long ofCluster, Bytes payload) {
+        ActorRefResolver.get(system)
+                .<ReportEnvelope>resolveActorRef(PeerAddress.ofUrl(to.peerUrl).actor(INBOX))
+                .tell(new ReportEnvelope(ofCluster, id, payload));
+    }
+
+    /** Resends until the other has it, because messages may be lost while a connection is being made. */
+    public static Received sendUntilReceived(Node from, Node to, Bytes payload) throws InterruptedException {
+        return sendUntilReceived(from, to, from.clusterId, payload);
+    }
+
+    static Received sendUntilReceived(Node from, Node to, long ofCluster, Bytes payload) throws InterruptedException {
         for (int attempt = 0; attempt < 200; attempt++) {
-            from.transport.send(to.id, lane, payload);
+            from.send(to, ofCluster, payload);
             Received received = to.received.poll(100, TimeUnit.MILLISECONDS);
             if (received != null) {
                 return received;
@@ -107,7 +111,6 @@ public final class Node implements AutoCloseable {
     }
 
     public void membersAre(SortedMap<Long, String> peerUrls) {
-        peerUrls.forEach((member, url) -> transport.resolve(member, List.of(url)));
         joiner.tell(new JoinerCommand.MembersChanged(peerUrls));
     }
 

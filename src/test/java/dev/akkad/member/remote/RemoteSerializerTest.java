@@ -10,7 +10,6 @@ import akka.serialization.SerializationExtension;
 import com.typesafe.config.ConfigFactory;
 import dev.akkad.Damage;
 import dev.akkad.base.Bytes;
-import dev.akkad.machine.request.MemberRecord;
 import java.io.NotSerializableException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -22,8 +21,7 @@ import org.junit.jupiter.api.Test;
 class RemoteSerializerTest {
     private static final ActorTestKit KIT = ActorTestKit.create("serializer", ConfigFactory.defaultReference());
     private static final Serialization AKKA = SerializationExtension.get(Adapter.toClassic(KIT.system()));
-    private static final PeerFrame FRAME =
-            new PeerFrame(new PeerFrame.Header(-2, 1, 3, Bytes.utf8("h:1"), 9, 1000, 500), Bytes.utf8("abc"), 1, 2);
+    private static final ReportEnvelope FRAME = new ReportEnvelope(-2, 1, Bytes.utf8("bc"));
     private static final String FRAME_BYTES = "01"
             + "fffffffffffffffe"
             + "0000000000000001"
@@ -42,10 +40,9 @@ class RemoteSerializerTest {
     }
 
     @Test
-    void aFrameHasItsGoldenBytes() throws Exception {
-        assertThat(HexFormat.of().formatHex(serializer.toBinary(FRAME))).isEqualTo(FRAME_BYTES);
+    void theFrameOfAnEarlierReleaseIsRead() throws Exception {
         assertThat(serializer.fromBinary(HexFormat.of().parseHex(FRAME_BYTES), "f"))
-                .isEqualTo(new PeerFrame(FRAME.header(), Bytes.utf8("bc"), 0, 2));
+                .isEqualTo(FRAME);
     }
 
     @Test
@@ -82,21 +79,6 @@ class RemoteSerializerTest {
     }
 
     @Test
-    void rostersComeBack() throws Exception {
-        MemberRecord member = new MemberRecord(-1, "m1", List.of("http://h:1"), List.of("http://c:1"), true);
-        for (ClusterInfo said : List.of(
-                new ClusterInfo.Question("[::1]:2380"),
-                new ClusterInfo.Answer(7, List.of()),
-                new ClusterInfo.Answer(
-                        -7, List.of(member, new MemberRecord(2, "", List.of("http://h:2"), List.of(), false))))) {
-            assertThat(AKKA.findSerializerFor(said)).isSameAs(serializer);
-            assertThat(serializer.fromBinary(serializer.toBinary(said), serializer.manifest(said)))
-                    .isEqualTo(said);
-            damage(said);
-        }
-    }
-
-    @Test
     void truncatedOrUnknownInputIsRefused() {
         byte[] whole = HexFormat.of().parseHex(FRAME_BYTES);
         for (int length = 0; length < whole.length - 2; length++) {
@@ -113,7 +95,10 @@ class RemoteSerializerTest {
 
     @Test
     void damagedFrames() {
-        damage(FRAME);
+        Damage.check(
+                List.of(HexFormat.of().parseHex(FRAME_BYTES)),
+                input -> serializer.fromBinary(input, "f"),
+                NotSerializableException.class);
     }
 
     private void damage(Object message) {

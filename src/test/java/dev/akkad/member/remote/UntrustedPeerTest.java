@@ -16,7 +16,6 @@ import dev.akkad.Ports;
 import dev.akkad.Quiet;
 import dev.akkad.Slow;
 import dev.akkad.base.Bytes;
-import dev.akkad.member.remote.legacy.ArteryPeerTransport;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -31,10 +30,9 @@ final class UntrustedPeerTest {
         List<Integer> ports = Ports.free(2);
         try (Node peer = new Node(1, ports.get(0));
                 Node member = new Node(2, ports.get(1))) {
-            peer.transport.resolve(member.id, List.of(member.peerUrl));
-            Node.sendUntilReceived(peer, member, PeerTransport.Lane.RAFT, Bytes.utf8("before"));
+            Node.sendUntilReceived(peer, member, Bytes.utf8("before"));
             ExtendedActorSystem system = (ExtendedActorSystem) Adapter.toClassic(peer.system);
-            String inbox = PeerAddress.ofUrl(member.peerUrl).actor(ArteryPeerTransport.RAFT_INBOX);
+            String inbox = PeerAddress.ofUrl(member.peerUrl).actor(Node.INBOX);
             for (String path : List.of(inbox, inbox.replaceAll("/system/.*", "/user"))) {
                 InternalActorRef victim = (InternalActorRef) system.provider().resolveActorRef(path);
                 victim.stop();
@@ -54,12 +52,9 @@ final class UntrustedPeerTest {
         List<Integer> ports = Ports.free(2);
         try (Node peer = new Node(1, ports.get(0));
                 Node member = new Node(2, ports.get(1))) {
-            peer.transport.resolve(member.id, List.of(member.peerUrl));
-            Node.sendUntilReceived(peer, member, PeerTransport.Lane.RAFT, Bytes.utf8("before"));
+            Node.sendUntilReceived(peer, member, Bytes.utf8("before"));
             ExtendedActorSystem system = (ExtendedActorSystem) Adapter.toClassic(peer.system);
-            String daemon = PeerAddress.ofUrl(member.peerUrl)
-                    .actor(ArteryPeerTransport.RAFT_INBOX)
-                    .replaceAll("/system/.*", "/remote");
+            String daemon = PeerAddress.ofUrl(member.peerUrl).actor(Node.INBOX).replaceAll("/system/.*", "/remote");
             system.provider()
                     .resolveActorRef(daemon)
                     .tell(
@@ -80,9 +75,7 @@ final class UntrustedPeerTest {
     /** Returns when the member has received what the peer sent so far: this payload follows it on the same stream. */
     private static void awaitDelivery(Node peer, Node member) throws InterruptedException {
         Bytes after = Bytes.utf8("after");
-        while (!Node.sendUntilReceived(peer, member, PeerTransport.Lane.RAFT, after)
-                .payload()
-                .equals(after)) {
+        while (!Node.sendUntilReceived(peer, member, after).payload().equals(after)) {
             // A repetition of an earlier payload.
         }
     }

@@ -85,23 +85,6 @@ final class SnapshotReceiverTest {
         assertThat(sent).endsWith(new PeerMessage.SnapshotAck(20, 3, false, 20, 0));
     }
 
-    /** It never resends, so it must be told to begin again; and its next transfer may have the same index. */
-    @Test
-    void aSenderOfAFormerReleaseIsRejectedAtAGap() {
-        var receiver = BehaviorTestKit.create(
-                MemberContexts.snapshotReceiver(MemberContexts.of(1, sent), new Directories(), raft.getRef()));
-
-        for (long offset : List.of(0, 1, 3, 0)) {
-            receiver.run(new SnapshotReceiverCommand.Chunk(
-                    LEADER, new PeerMessage.SnapshotChunk(10, 1, offset, false, 0, Bytes.EMPTY, List.of(), 0, 0)));
-        }
-
-        assertThat(sent)
-                .endsWith(
-                        new PeerMessage.SnapshotAck(10, 2, true, 0, 0),
-                        new PeerMessage.SnapshotAck(10, 1, false, 0, 0));
-    }
-
     @Test
     void theTransferOfASilentSenderIsAbandoned() {
         var member = MemberContexts.of(1, sent);

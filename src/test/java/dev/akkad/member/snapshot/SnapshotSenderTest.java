@@ -46,7 +46,6 @@ final class SnapshotSenderTest {
     private BehaviorTestKit<SnapshotReceiverCommand> receiver;
     private SnapshotSender.Command silence;
     private long deliveredBytes;
-    private boolean isFollowerFormer;
 
     @TempDir
     private Path directory;
@@ -134,22 +133,6 @@ final class SnapshotSenderTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aFollowerOfAFormerReleaseGetsTheSnapshotUnlessAChunkIsLost(boolean isLost) throws IOException {
-        isFollowerFormer = true;
-        begin(40);
-        if (isLost) {
-            wire.remove(1);
-        }
-
-        sender.run(silence);
-        sender.run(silence);
-        deliverAll();
-
-        assertThat(raft.getAllReceived()).endsWith(isLost ? FAILED : DELIVERED);
-    }
-
-    @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5})
     void lossDuplicationAndReorderingDoNotEndATransfer(int seed) throws IOException {
         SplittableRandom random = new SplittableRandom(seed);
@@ -221,16 +204,10 @@ final class SnapshotSenderTest {
             PeerMessage message = wire.remove(0);
             if (message instanceof PeerMessage.SnapshotChunk chunk) {
                 deliveredBytes += chunk.data().length();
-                receiver.run(new SnapshotReceiverCommand.Chunk(LEADER, isFollowerFormer ? withoutId(chunk) : chunk));
+                receiver.run(new SnapshotReceiverCommand.Chunk(LEADER, chunk));
             } else {
                 sender.run(new SnapshotSender.Acked((PeerMessage.SnapshotAck) message));
             }
         }
-    }
-
-    /** What a former release reads. The receiver answers such a chunk as that release does. */
-    private static PeerMessage.SnapshotChunk withoutId(PeerMessage.SnapshotChunk c) {
-        return new PeerMessage.SnapshotChunk(
-                c.index(), c.term(), c.offset(), c.last(), c.checksum(), c.data(), c.tokens(), 0, 0);
     }
 }

@@ -14,42 +14,6 @@ final class PeerProtocolsTest {
     private final PeerProtocols protocols = new PeerProtocols();
 
     @Test
-    void noNewFormatIsWrittenUntilTheLogShowsThatAllReadIt() {
-        protocols.told(2, SECOND.number());
-
-        assertThat(protocols.allSpeak(SECOND, FIRST)).isFalse();
-        assertThat(protocols.allSpeak(FIRST, FIRST)).isTrue();
-        assertThat(protocols.allSpeak(SECOND, SECOND)).isTrue();
-    }
-
-    @Test
-    void theLoggedProtocolHoldsWhileAMemberIsAway() {
-        assertThat(protocols.allSpeak(SECOND, SECOND)).isTrue();
-    }
-
-    @Test
-    void aMemberThatCameBackWithTheFirstReleaseIsSparedAtOnce() {
-        protocols.told(2, SECOND.number());
-        protocols.told(3, NONE);
-
-        assertThat(protocols.allSpeak(SECOND, SECOND)).isFalse();
-
-        protocols.keepOnly(List.of(2L));
-        assertThat(protocols.allSpeak(SECOND, SECOND)).isTrue();
-    }
-
-    @Test
-    void aMessageOfALaterProtocolGoesOnlyToPeersThatAnnouncedIt() {
-        protocols.told(2, SECOND.number());
-        protocols.told(3, NONE);
-
-        assertThat(protocols.speaks(2, SECOND)).isTrue();
-        assertThat(protocols.speaks(3, SECOND)).isFalse();
-        assertThat(protocols.speaks(4, SECOND)).isFalse();
-        assertThat(protocols.speaks(4, FIRST)).isTrue();
-    }
-
-    @Test
     void theLowestIsKnownOnceEveryPeerHasAnnounced() {
         assertThat(protocols.lowest(List.of())).contains(Protocol.CURRENT);
         protocols.told(2, SECOND.number());
@@ -64,6 +28,6 @@ final class PeerProtocolsTest {
         protocols.told(2, Protocol.CURRENT.number() + 1);
 
         assertThat(protocols.lowest(List.of(2L))).contains(Protocol.CURRENT);
-        assertThat(protocols.speaks(2, Protocol.CURRENT)).isTrue();
+        assertThat(protocols.isTooOld(2)).isFalse();
     }
 }

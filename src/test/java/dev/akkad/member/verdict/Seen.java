@@ -10,6 +10,7 @@ final class Seen extends SampleReport {
 
     final long id;
     boolean isVoter = true;
+    boolean isTooOld;
     long heardAt = NOW;
     long reportAge;
     long behind;
@@ -37,7 +38,7 @@ final class Seen extends SampleReport {
                 isHeard,
                 heardAt,
                 false,
-                false,
+                isTooOld,
                 1,
                 toReport(),
                 reportAge,

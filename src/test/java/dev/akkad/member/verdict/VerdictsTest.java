@@ -151,9 +151,12 @@ final class VerdictsTest {
     }
 
     @Test
-    void anOlderReleaseIsNotCalledHealthy() {
-        m3.uptimeMillis = 0;
-        says(Kind.NOT_JUDGED, "m3 runs an older release", "Finish the upgrade");
+    void aRefusedReleaseIsNamedAndNotToBeReplaced() {
+        m3.heardAt = 0;
+        m3.isTooOld = true;
+
+        says(Kind.MEMBER_GONE, "m3 runs a release before 0.3.0", "Take every member to 0.3.0 first");
+        assertThat(commands()).isEmpty();
     }
 
     @Test
