@@ -42,17 +42,18 @@ stamped() {
 # Sets `groups` to the long groups of src/test/groups, in its order, and an array by name for each of its columns.
 read_groups() {
   local words name
-  declare -gA tier_of percent_of forks_of needs_of guards_of
+  declare -gA tier_of percent_of forks_of first_of needs_of guards_of
   groups=()
   while read -ra words; do
     case ${words[0]:-#} in
       '#'*) ;;
+      first:) first_of[$name]=${words[*]:1} ;;
       needs:) needs_of[$name]=${words[*]:1} ;;
       guards:) guards_of[$name]+=" ${words[*]:1}" ;;
       *)
         name=${words[0]}
         tier_of[$name]=${words[1]} percent_of[$name]=${words[2]} forks_of[$name]=${words[3]}
-        needs_of[$name]='' guards_of[$name]=''
+        first_of[$name]='' needs_of[$name]='' guards_of[$name]=''
         [ "$name" = check ] || groups+=("$name") ;;
     esac
   done <"$home/src/test/groups"

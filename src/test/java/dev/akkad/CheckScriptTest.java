@@ -38,8 +38,7 @@ final class CheckScriptTest {
                 tools + "common.sh",
                 tools + "reports.sh",
                 tools + "build.sh",
-                tools + "green.sh",
-                tools + "inputs.awk");
+                tools + "green.sh");
         for (String script : List.of("bin/akkad", "deploy/version", tools + "lint", tools + "fetch")) {
             checkout.write(script, "#!/bin/sh\n");
         }
@@ -51,10 +50,9 @@ final class CheckScriptTest {
         checkout.write("mvnw", MAVEN);
         checkout.write("pom.xml", "  <version>1.0-SNAPSHOT</version>\n");
         checkout.write("src/test/groups", "check check 100 2 -\none faults 50 2 -\ntwo judges 50 2 -\n");
-        checkout.write("src/test/java/OneIT.java", "@Group.One\nnew Rig();\n");
-        checkout.write("src/test/java/Rig.java", "Clock.start();\n");
-        checkout.write("src/test/java/Clock.java", "@interface TwoIT {}\n");
-        checkout.write("src/test/java/TwoIT.java", "@Group.Two\nread(\"docs/a.md\");\n");
+        checkout.write("src/test/java/OneIT.java", "@Group.One\n");
+        checkout.write("src/test/java/Clock.java", "");
+        checkout.write("src/test/java/TwoIT.java", "@Group.Two\n");
         checkout.commit("src/main/Main.java");
     }
 
@@ -69,30 +67,24 @@ final class CheckScriptTest {
 
     @Test
     @Tier.Check
-    void allBuildsOnceAndContinuesInAnotherClone() throws IOException {
+    void allBuildsOnceAndContinuesWithWhatIsNotGreen() throws IOException {
         checkout.write("two.sh", "exit 1");
         assertThat(checkout.run("bin/check --all").exit()).isOne();
         assertThat(checkout.ran()).containsExactly("build", "check", "one", "two");
         assertThat(checkout.run("bin/check --status").exit()).isOne();
 
-        checkout.commit("src/main/Main.java");
-        checkout.run("git clone -q . ../other").ok();
-        ScriptCheckout other = new ScriptCheckout(checkout.home().resolveSibling("other"));
-        other.run("bin/check --all").ok();
+        checkout.run("rm two.sh && bin/check --all").ok();
 
-        assertThat(other.ran()).containsExactly("build", "two");
-        assertThat(other.run("bin/check --status").ok()).endsWith("3 of 3 groups are green for these sources");
+        assertThat(checkout.ran()).containsExactly("two");
+        assertThat(checkout.run("bin/check --status").ok()).endsWith("3 of 3 groups are green for these sources");
     }
 
     @Test
-    void aGroupStaysGreenUntilOneOfItsInputsChanges() {
+    void aGroupStaysGreenUntilASourceChanges() {
         checkout.run("bin/check --all").ok();
 
-        assertThat(greenAfter("sed -i s/-SNAPSHOT// pom.xml")).containsExactly("check", "one", "two");
-        assertThat(greenAfter("echo >>src/test/java/Clock.java")).containsExactly("two");
-        assertThat(greenAfter("echo >>src/test/java/TwoIT.java")).containsExactly("one");
-        assertThat(greenAfter("echo >>docs/a.md")).containsExactly("one");
-        assertThat(greenAfter("echo >>CHANGELOG.md")).containsExactly("one", "two");
+        assertThat(greenAfter("touch output.txt")).containsExactly("check", "one", "two");
+        assertThat(greenAfter("echo >>docs/a.md")).isEmpty();
         assertThat(greenAfter("echo >>pom.xml")).isEmpty();
         assertThat(greenAfter("touch src/main/New.java")).isEmpty();
     }
@@ -111,7 +103,7 @@ final class CheckScriptTest {
         checkout.write("two.sh", "echo >>src/main/Main.java");
         assertThat(checkout.run("bin/check --long two").ok()).contains("its sources changed while it ran");
 
-        assertThat(checkout.home().resolve("src/test/green")).doesNotExist();
+        assertThat(checkout.home().resolve(".cache/green")).doesNotExist();
     }
 
     @Test
