@@ -173,7 +173,7 @@ final class GatewayTest {
     @ParameterizedTest
     @ValueSource(strings = {"GET", "PUT", "DELETE", "PATCH"})
     void everyCallIsAPost(String method) {
-        PortFixture.Page page = fixture.page(HttpMethod.valueOf(method), RANGE, fixture.vertx.createHttpClient());
+        PortFixture.Page page = fixture.page(HttpMethod.valueOf(method), RANGE, fixture.http1());
 
         assertThat(page.status()).isEqualTo(501);
         assertThat(page.contentType()).isEqualTo("application/json");
@@ -390,7 +390,7 @@ final class GatewayTest {
     void withoutTheGatewayThereIsNoPage() {
         try (PortFixture other = new PortFixture(settings ->
                 settings.withHttp(new ApiSettings.Http(false, ApiSettings.Http.DEFAULT.origins(), Set.of("*"))))) {
-            PortFixture.Page page = other.page(HttpMethod.POST, RANGE, other.vertx.createHttpClient());
+            PortFixture.Page page = other.page(HttpMethod.POST, RANGE, other.http1());
 
             assertThat(page.status()).isEqualTo(404);
             assertThat(page.text()).isEqualTo("404 page not found\n");

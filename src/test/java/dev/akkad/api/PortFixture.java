@@ -14,7 +14,9 @@ import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpVersion;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +33,9 @@ public final class PortFixture implements AutoCloseable {
     public final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
 
     public final ClientPort port;
+
+    /** Vert.x closes a client that is no longer referred to, even during a request. */
+    private final List<HttpClient> clients = new CopyOnWriteArrayList<>();
 
     public PortFixture() {
         this(settings -> settings);
@@ -56,8 +61,18 @@ public final class PortFixture implements AutoCloseable {
         return new GrpcClient(number());
     }
 
+    public HttpClient client(HttpClientOptions options) {
+        HttpClient client = vertx.createHttpClient(options);
+        clients.add(client);
+        return client;
+    }
+
+    public HttpClient http1() {
+        return client(new HttpClientOptions());
+    }
+
     public HttpClient http2() {
-        return vertx.createHttpClient(
+        return client(
                 new HttpClientOptions().setProtocolVersion(HttpVersion.HTTP_2).setHttp2ClearTextUpgrade(false));
     }
 
@@ -67,7 +82,7 @@ public final class PortFixture implements AutoCloseable {
     }
 
     public Page get(int onPort, String uri) {
-        return page(HttpMethod.GET, onPort, uri, vertx.createHttpClient());
+        return page(HttpMethod.GET, onPort, uri, http1());
     }
 
     public Page page(HttpMethod method, String uri, HttpClient client) {

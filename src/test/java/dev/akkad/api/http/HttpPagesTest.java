@@ -227,7 +227,7 @@ final class HttpPagesTest {
     @ParameterizedTest
     @ValueSource(strings = {"/health", "/livez", "/readyz", "/readyz/non_learner"})
     void headHasTheStatusOfGet(String path) {
-        PortFixture.Page page = fixture.page(HttpMethod.HEAD, path, fixture.vertx.createHttpClient());
+        PortFixture.Page page = fixture.page(HttpMethod.HEAD, path, fixture.http1());
 
         assertThat(page.status()).isEqualTo(fixture.get(path).status());
     }
@@ -238,7 +238,7 @@ final class HttpPagesTest {
         HttpClientOptions http2 =
                 new HttpClientOptions().setProtocolVersion(HttpVersion.HTTP_2).setHttp2ClearTextUpgrade(false);
 
-        PortFixture.Page page = fixture.page(HttpMethod.HEAD, path, fixture.vertx.createHttpClient(http2));
+        PortFixture.Page page = fixture.page(HttpMethod.HEAD, path, fixture.client(http2));
 
         assertThat(page.status()).isEqualTo(200);
         assertThat(page.text()).isEmpty();
@@ -247,7 +247,7 @@ final class HttpPagesTest {
     @ParameterizedTest
     @ValueSource(strings = {"/version", "/health", "/livez", "/readyz", "/debug/vars"})
     void onlyGetIsAllowed(String path) {
-        PortFixture.Page page = fixture.page(HttpMethod.POST, path, fixture.vertx.createHttpClient());
+        PortFixture.Page page = fixture.page(HttpMethod.POST, path, fixture.http1());
 
         assertThat(page.status()).isEqualTo(405);
         assertThat(page.allow()).isEqualTo("GET");
@@ -332,7 +332,7 @@ final class HttpPagesTest {
 
     @Test
     void optionsAreAnsweredEverywhere() {
-        PortFixture.Page page = fixture.page(HttpMethod.OPTIONS, "/v3/kv/put", fixture.vertx.createHttpClient());
+        PortFixture.Page page = fixture.page(HttpMethod.OPTIONS, "/v3/kv/put", fixture.http1());
 
         assertThat(page.status()).isEqualTo(200);
         assertThat(page.text()).isEmpty();
@@ -384,8 +384,7 @@ final class HttpPagesTest {
             assertThat(other.get(metricsPort, "/health").status()).isEqualTo(200);
             assertThat(other.get(metricsPort, "/metrics").text()).contains("etcd_server_has_leader 1");
             for (String path : List.of("/health", "/livez", "/readyz", "/metrics")) {
-                PortFixture.Page head =
-                        PortFixture.page(HttpMethod.HEAD, metricsPort, path, other.vertx.createHttpClient());
+                PortFixture.Page head = PortFixture.page(HttpMethod.HEAD, metricsPort, path, other.http1());
                 assertThat(head.status()).as(path).isEqualTo(200);
             }
         }
