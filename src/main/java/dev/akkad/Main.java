@@ -2,13 +2,13 @@ package dev.akkad;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.akkad.base.ProcessName;
 import dev.akkad.cli.DiscoveryClient;
 import dev.akkad.cli.HelpProgram;
 import dev.akkad.cli.LabProgram;
 import dev.akkad.cli.SeparatePrograms;
 import dev.akkad.cli.SnapshotProgram;
 import dev.akkad.input.NameCache;
+import dev.akkad.input.ProcessName;
 import dev.akkad.input.Typed;
 import dev.akkad.server.ActorMember;
 import dev.akkad.server.Hangup;

@@ -1,7 +1,7 @@
 package dev.akkad.cli;
 
-import dev.akkad.base.ProcessName;
 import dev.akkad.cli.command.CommandTree;
+import dev.akkad.input.ProcessName;
 import dev.akkad.input.Typed;
 import dev.akkad.tls.HandshakeLimits;
 import dev.akkad.toolkit.parser.Failure;

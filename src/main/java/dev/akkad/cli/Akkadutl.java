@@ -1,8 +1,8 @@
 package dev.akkad.cli;
 
-import dev.akkad.base.ProcessName;
 import dev.akkad.cli.utl.Job;
 import dev.akkad.cli.utl.UtlTree;
+import dev.akkad.input.ProcessName;
 import dev.akkad.input.Typed;
 import dev.akkad.server.log.LogProvider;
 import dev.akkad.tls.HandshakeLimits;

@@ -66,7 +66,7 @@ final class HostNames {
         return read(certificate, kind).orElse(List.of()); // which matches no host
     }
 
-    /** Go refuses such a certificate. Here it would pass for one without names, which no constraint or address binds. */
+    /** Go refuses such a certificate. Here it would pass for one without names, which nothing binds. */
     static boolean hasMalformedNames(X509Certificate certificate) {
         return read(certificate, IP_ADDRESS).isEmpty();
     }

@@ -96,8 +96,10 @@ final class PeerCheck extends X509ExtendedTrustManager {
     private long spareBytes(X509Certificate[] chain, List<TrustPath> paths) throws CertificateException {
         long bytes = 0;
         for (X509Certificate issuer : List.of(chain).subList(1, chain.length)) {
-            if (!authorities.trusts(issuer) && paths.stream().noneMatch(path -> path.signed().contains(issuer))) {
-                bytes += issuer.getTBSCertificate().length - issuer.getPublicKey().getEncoded().length;
+            if (!authorities.trusts(issuer)
+                    && paths.stream().noneMatch(path -> path.signed().contains(issuer))) {
+                bytes += issuer.getTBSCertificate().length
+                        - issuer.getPublicKey().getEncoded().length;
             }
         }
         return bytes;

@@ -60,7 +60,7 @@ record TrustPath(List<X509Certificate> signed, X509Certificate trusted) {
         return uses == null || uses.contains(use) || uses.contains(ANY_USE);
     }
 
-    /** The issuers whose name constraints PKIX has left out: the trusted one, and all if it could not read the names. */
+    /** The issuers whose name constraints PKIX has left out: the trusted one, and all if it cannot read the names. */
     private List<X509Certificate> unappliedConstraints() {
         if (signed.isEmpty()) {
             return List.of();

@@ -17,7 +17,7 @@ import java.nio.ByteBuffer;
  *   report    version 1 │ cluster 8 │ from 8 │ peer message to the end
  * </pre>
  *
- * <p>It also reads the frames in which 0.1.0 sends all its messages, and 0.3.0 those for a peer that has not greeted it:
+ * <p>It also reads the frames of 0.1.0, which 0.3.0 sends too, to a peer that has not greeted it:
  *
  * <pre>
  *   frame     version 1 │ cluster 8 │ from 8 │ 24 more │ n 2 │ address n │ a peer message, or a part, to the end

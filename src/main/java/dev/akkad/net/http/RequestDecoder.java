@@ -39,8 +39,8 @@ public final class RequestDecoder extends HttpRequestDecoder {
     private static final int STRAY_BYTES_MAX = 4;
 
     /**
-     * A chunk's size with its extensions, all trailers, or the blanks and line ends of a head. No budget counts them, and
-     * of the first two Go accepts half as much.
+     * A chunk's size with its extensions, all trailers, or the blanks and line ends of a head. No budget counts them,
+     * and of the first two Go accepts half as much.
      */
     private static final int FRAMING_BYTES_MAX = 8 << 10;
 

@@ -1,4 +1,4 @@
-package dev.akkad.base;
+package dev.akkad.input;
 
 import java.io.IOException;
 import java.nio.file.Files;
