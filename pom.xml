@@ -19,7 +19,7 @@
   </licenses>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- One fixed moment in every archive entry, so that the same sources give the same jar. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
@@ -31,26 +31,26 @@
     <scala.binary.version>2.13</scala.binary.version>
     <scala.version>2.13.18</scala.version>
     <!-- Only jetcd uses it, in the tests. It is not shipped. -->
-    <vertx.version>5.1.2</vertx.version>
+    <vertx.version>5.2.5</vertx.version>
     <netty.version>4.2.22.Final</netty.version>
     <tcnative.version>2.0.87.Final</tcnative.version>
-    <grpc.version>1.82.0</grpc.version>
+    <grpc.version>1.86.0</grpc.version>
     <jetcd.version>0.8.7</jetcd.version>
-    <protobuf.version>4.36.2</protobuf.version>
-    <protoc.version>4.36.2</protoc.version>
-    <google-common-protos.version>2.81.0</google-common-protos.version>
+    <protobuf.version>4.37.1</protobuf.version>
+    <protoc.version>4.37.1</protoc.version>
+    <google-common-protos.version>2.85.0</google-common-protos.version>
     <jackson.version>2.23.1</jackson.version>
     <leveldbjni.version>1.8</leveldbjni.version>
     <leveldb.version>0.12</leveldb.version>
     <bcrypt.version>0.10.2</bcrypt.version>
-    <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
+    <nimbus-jose-jwt.version>10.11.1</nimbus-jose-jwt.version>
     <snakeyaml.version>2.7</snakeyaml.version>
     <jagged.version>1.0.0</jagged.version>
     <bouncycastle.version>1.87</bouncycastle.version>
-    <conscrypt.version>2.9.0</conscrypt.version>
-    <aws.version>2.59.7</aws.version>
-    <opentelemetry.version>1.68.0</opentelemetry.version>
-    <asm.version>9.9.1</asm.version>
+    <conscrypt.version>2.10.0</conscrypt.version>
+    <aws.version>2.61.10</aws.version>
+    <opentelemetry.version>1.69.1</opentelemetry.version>
+    <asm.version>9.11.1</asm.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.10</logback.version>
     <jspecify.version>1.0.1</jspecify.version>
@@ -60,11 +60,10 @@
     <archunit.version>1.5.1</archunit.version>
     <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
 
-    <!-- 2.42.0 is the last Error Prone that runs on JDK 17. -->
-    <errorprone.version>2.42.0</errorprone.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
-    <jacoco.version>0.8.15</jacoco.version>
+    <jacoco.version>0.8.16</jacoco.version>
 
     <skipITs>false</skipITs>
     <!-- The quick unit tests, and the default tier's integration tests. bin/check sets others; see Tier and Group. -->
@@ -77,8 +76,8 @@
     <akkad.test.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=192m -XX:+UseSerialGC</akkad.test.jvm>
     <!-- For integration tests. It leaves the processors to the members under test. -->
     <akkad.it.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=192m -XX:+UseSerialGC</akkad.it.jvm>
-    <!-- A property, so that the coverage profile can prepend its agent; the flags start on 17 and silence 25. -->
-    <argLine>-XX:+IgnoreUnrecognizedVMOptions --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
+    <!-- A property, so that the coverage profile can prepend its agent. -->
+    <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
     <embed.files>${project.build.directory}/embed/akkad-embed</embed.files>
     <embed.classes>${project.build.outputDirectory}</embed.classes>
     <!-- Under which name and address akkad-embed is published; see docs/develop/embedding.md. -->
@@ -164,7 +163,7 @@
       <dependency>
         <groupId>com.google.errorprone</groupId>
         <artifactId>error_prone_annotations</artifactId>
-        <version>2.52.0</version>
+        <version>${errorprone.version}</version>
       </dependency>
       <dependency>
         <groupId>com.google.code.gson</groupId>
@@ -175,7 +174,7 @@
       <dependency>
         <groupId>org.jetbrains.kotlin</groupId>
         <artifactId>kotlin-stdlib</artifactId>
-        <version>2.4.21</version>
+        <version>2.5.0</version>
       </dependency>
     </dependencies>
   </dependencyManagement>
@@ -561,17 +560,17 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.4.0</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
       </plugins>
     </pluginManagement>
@@ -580,7 +579,7 @@
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
-        <version>3.11.0</version>
+        <version>3.12.0</version>
         <configuration>
           <java>
             <includes>
@@ -604,7 +603,7 @@
       <plugin>
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
-        <version>5.1.8</version>
+        <version>5.1.14</version>
         <configuration>
           <protoc>${protoc.version}</protoc>
           <sourceDirectories>
@@ -640,7 +639,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.14.1</version>
+        <version>3.16.0</version>
         <executions>
           <execution>
             <!-- Apart from our sources, so that a change to those does not compile these again. -->
@@ -674,7 +673,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.5.6</version>
+        <version>3.7.0</version>
         <configuration>
           <trimStackTrace>false</trimStackTrace>
           <forkCount>${akkad.forks}</forkCount>
@@ -691,7 +690,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
-        <version>3.5.6</version>
+        <version>3.7.0</version>
         <configuration>
           <trimStackTrace>false</trimStackTrace>
           <argLine>@{argLine} -Dakkad.tier=${akkad.tier} ${akkad.it.jvm}</argLine>
@@ -740,7 +739,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
-        <version>3.5.0</version>
+        <version>3.5.1</version>
         <configuration>
           <excludes>
             <!-- In akkad-embed. -->
@@ -830,7 +829,7 @@
         <!-- Jars side by side instead of one fat jar: Akka's reference.conf files stay apart, class-data archives work. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
-        <version>3.10.0</version>
+        <version>3.11.0</version>
         <executions>
           <execution>
             <id>lib</id>
@@ -1062,7 +1061,7 @@
           <plugin>
             <groupId>org.cyclonedx</groupId>
             <artifactId>cyclonedx-maven-plugin</artifactId>
-            <version>2.9.1</version>
+            <version>2.9.3</version>
             <executions>
               <execution>
                 <id>embed</id>
@@ -1089,7 +1088,7 @@
               <dependency>
                 <groupId>org.vafer</groupId>
                 <artifactId>jdeb</artifactId>
-                <version>1.14</version>
+                <version>1.15</version>
               </dependency>
             </dependencies>
             <executions>
@@ -1303,7 +1302,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-enforcer-plugin</artifactId>
-            <version>3.6.3</version>
+            <version>3.8.0</version>
             <executions>
               <execution>
                 <id>versions</id>
@@ -1313,10 +1312,10 @@
                 <configuration>
                   <rules>
                     <requireMavenVersion>
-                      <version>[3.9.6,)</version>
+                      <version>[3.10,)</version>
                     </requireMavenVersion>
                     <requireJavaVersion>
-                      <version>[17,)</version>
+                      <version>[25,)</version>
                     </requireJavaVersion>
                     <banDuplicatePomDependencyVersions />
                     <!-- Nothing on the class path may be older, or other, than what some library asks for. -->

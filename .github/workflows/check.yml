@@ -54,10 +54,10 @@ jobs:
       image: debian:12
       options: --init --privileged --cgroupns host
     steps:
-      - name: Install the JDK and the system's programs
+      - name: Install the system's programs
         run: |
           apt-get update
-          apt-get install --yes --no-install-recommends openjdk-17-jdk-headless binutils bzip2 ca-certificates curl \
+          apt-get install --yes --no-install-recommends binutils bzip2 ca-certificates curl \
             e2fsprogs git iproute2 jq man-db procps python3 unzip wget xz-utils
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v5
@@ -65,13 +65,17 @@ jobs:
           # The version and the tests of upgrades need the history.
           fetch-depth: 0
           persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
       - uses: actions/setup-go@v6
         with:
-          go-version: '1.26'
+          go-version: '1.27'
           cache-dependency-path: src/test/go/go.sum
       - uses: actions/setup-node@v5
         with:
-          node-version: 22
+          node-version: 26
       - uses: mamba-org/setup-micromamba@v2
         with:
           micromamba-binary-path: /usr/local/bin/micromamba

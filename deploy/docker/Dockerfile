@@ -2,9 +2,10 @@
 #   docker build -f deploy/docker/Dockerfile --build-arg VERSION="$(deploy/version)" -t "akkad:$(deploy/version --tag)" .
 # `--target etcd` builds the one for kubeadm. The chart's tests build this file with buildah, and run the result.
 FROM debian:12-slim AS build
-RUN apt-get update && apt-get install --yes --no-install-recommends openjdk-17-jdk-headless curl unzip ca-certificates
-# For the runtime: Debian 12 has no Java 25.
-COPY --from=eclipse-temurin:25-jdk /opt/java/openjdk /usr/lib/jvm/temurin-25
+RUN apt-get update && apt-get install --yes --no-install-recommends curl unzip ca-certificates
+# Debian 12 has no Java 25.
+COPY --from=eclipse-temurin:25-jdk /opt/java/openjdk /opt/java/openjdk
+ENV JAVA_HOME=/opt/java/openjdk
 COPY . /akkad
 WORKDIR /akkad
 # git's history is not in the context.

@@ -9,6 +9,10 @@
   <!-- House style: one-line Javadoc with its @param in the same line, SortedMap, and before or without parentheses. -->
   <property name="off" value="-Xep:MissingSummary:OFF -Xep:InvalidInlineTag:OFF -Xep:InvalidParam:OFF
       -Xep:JdkObsolete:OFF -Xep:OperatorPrecedence:OFF -Xep:EnumOrdinal:OFF -Xep:JavaLangClash:OFF" />
+  <!-- Matters of taste, in which the sources differ. -->
+  <property name="taste" value="-Xep:UnnamedVariable:OFF -Xep:IfChainToSwitch:OFF -Xep:RefactorSwitch:OFF
+      -Xep:InlineFormatString:OFF -Xep:AnnotateFormatMethod:OFF -Xep:BoxingComparator:OFF -Xep:ExposedPrivateType:OFF
+      -Xep:JUnitMethodInvoked:OFF -Xep:ListRemoveAmbiguous:OFF -Xep:MixedMutabilityReturnType:OFF" />
 
   <macrodef name="compile">
     <attribute name="sources" />
@@ -24,7 +28,7 @@
         <compilerarg line="-Xlint:all,-processing,-serial,-classfile -Werror -proc:none" />
         <compilerarg line="-XDcompilePolicy=simple --should-stop=ifError=FLOW -processorpath" />
         <compilerarg pathref="maven.plugin.classpath" />
-        <compilerarg value="-Xplugin:ErrorProne ${off} @{checks}" />
+        <compilerarg value="-Xplugin:ErrorProne ${off} ${taste} @{checks}" />
       </javac>
     </sequential>
   </macrodef>

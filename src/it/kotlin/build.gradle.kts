@@ -1,5 +1,5 @@
 plugins {
-    kotlin("jvm") version "2.3.0"
+    kotlin("jvm") version "2.5.0"
 }
 
 repositories {
@@ -11,7 +11,7 @@ repositories {
 }
 
 dependencies {
-    implementation("io.etcd:jetcd-core:0.8.6")
+    implementation("io.etcd:jetcd-core:0.8.7")
     testImplementation("dev.akkad:akkad-embed:${property("akkad.version")}")
     testImplementation("org.junit.jupiter:junit-jupiter:5.14.5")
     testRuntimeOnly("org.junit.platform:junit-platform-launcher")

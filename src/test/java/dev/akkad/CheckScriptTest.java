@@ -45,7 +45,7 @@ final class CheckScriptTest {
         for (String file : List.of(".mvn/a", "src/build/a", "src/test/resources/a", "docs/a.md", "CHANGELOG.md")) {
             checkout.write(file, "");
         }
-        checkout.write("bin/java", "#!/bin/sh\necho java.specification.version = 17\n");
+        checkout.write("bin/java", "#!/bin/sh\necho java.specification.version = 25\n");
         checkout.write(".cache/tools/bin/etcd", "#!/bin/sh\necho etcd Version: 3.7.4\n");
         checkout.write("mvnw", MAVEN);
         checkout.write("pom.xml", "  <version>1.0-SNAPSHOT</version>\n");

@@ -47,7 +47,7 @@ public final class Judges {
         require(
                 "etcd",
                 Files.isExecutable(path),
-                "bin/check builds it if Go 1.26 is installed, or set AKKAD_ETCD, AKKAD_ETCDCTL and AKKAD_ETCDUTL");
+                "bin/check builds it if Go 1.27 is installed, or set AKKAD_ETCD, AKKAD_ETCDCTL and AKKAD_ETCDUTL");
         return path;
     }
 
@@ -74,7 +74,7 @@ public final class Judges {
         require(
                 "older-etcd",
                 Files.isExecutable(directory.resolve("etcd")),
-                FROM_DEBIAN + " with Go 1.26, or set AKKAD_OLDER_ETCD");
+                FROM_DEBIAN + " with Go 1.27, or set AKKAD_OLDER_ETCD");
         return directory;
     }
 
@@ -90,7 +90,7 @@ public final class Judges {
 
     /** Node with the clients that the tests drive. */
     public static Path node() {
-        return find("node", "AKKAD_NODE", "bin/node", "bin/check fetches its clients if Node 20 is installed");
+        return find("node", "AKKAD_NODE", "bin/node", "bin/check fetches its clients if Node 26 is installed");
     }
 
     /** The browser for the page. */
@@ -150,13 +150,6 @@ public final class Judges {
     /** The directory with kubectl, CoreDNS, containerd, runc and the network plugins. */
     public static Path kubelets() {
         return find("kubelets", "AKKAD_KUBELETS", "kubelets/bin", FROM_CONDA);
-    }
-
-    /** The home of a JDK 25 or newer. */
-    public static Path jdk25() {
-        Path jdk = Jdks.newest();
-        require("jdk25", Jdks.feature(jdk) >= 25, FROM_CONDA + ", or set AKKAD_JDK25");
-        return jdk;
     }
 
     /** The files of a minimal Debian. */

@@ -50,6 +50,7 @@ public final class HandshakeFailures {
      * The message of the root cause, which names what was wrong with a certificate; the outer ones do not. Truncated,
      * because input that is not TLS is quoted there in full.
      */
+    @SuppressWarnings("ReferenceEquality")
     public static String reason(Throwable failure) {
         Throwable root = failure;
         while (root.getCause() != null && root.getCause() != root) {

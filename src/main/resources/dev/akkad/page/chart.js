@@ -6,7 +6,7 @@ import { clock, millis, number, optional, size, visible } from './text.js';
  * @typedef {{name: string, values: (number | null)[]}} Series
  * @typedef {object} Props
  * @property {string} title
- * @property {keyof UNITS} unit
+ * @property {keyof typeof UNITS} unit
  * @property {number[]} times
  * @property {Series[]} series
  * @property {number} begin

@@ -21,6 +21,6 @@ const PATHS = {
   expand: 'M6 4l4 4l-4 4',
 };
 
-/** @param {{name: keyof PATHS}} props */
+/** @param {{name: keyof typeof PATHS}} props */
 export const Icon = ({ name }) =>
   html`<svg class="icon" viewBox="0 0 16 16" aria-hidden="true"><path d=${PATHS[name]} /></svg>`;

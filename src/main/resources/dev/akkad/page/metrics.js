@@ -20,7 +20,7 @@ function intervals(samples) {
   });
 }
 
-/** @param {ReturnType<intervals>} samples @param {string[]} names */
+/** @param {ReturnType<typeof intervals>} samples @param {string[]} names */
 function charts(samples, names) {
   /** @param {number} figure its place in a Load */
   const byMember = (figure) =>

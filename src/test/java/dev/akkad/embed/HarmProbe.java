@@ -45,9 +45,6 @@ public final class HarmProbe {
                 System.out.println("native code: " + mapped);
             }
         }
-        if (Runtime.version().feature() == 17) {
-            loader.clear(); // its method handles for records cache the last class that they served (JDK-8078641)
-        }
         long begin = System.nanoTime();
         while ((loader.get() != null || !left(threads).isEmpty()) && System.nanoTime() - begin < LIMIT.toNanos()) {
             System.gc();

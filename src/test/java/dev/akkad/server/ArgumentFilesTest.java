@@ -2,7 +2,7 @@ package dev.akkad.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.akkad.Jdks;
+import dev.akkad.Jdk;
 import dev.akkad.it.cluster.Shell;
 import dev.akkad.server.log.LogProvider;
 import java.io.IOException;
@@ -15,29 +15,24 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** The launcher lets Java ignore unknown options, which would hide a typing error in {@code bin/jvm}. */
 final class ArgumentFilesTest {
     private static final Path DIRECTORY = Path.of("bin/jvm");
 
-    @ParameterizedTest
-    @MethodSource("dev.akkad.Jdks#all")
-    void javaAcceptsEveryOptionWithoutAWarning(Path jdk) throws IOException {
+    @Test
+    void javaAcceptsEveryOptionWithoutAWarning() throws IOException {
         assertThat(names())
-                .filteredOn(name -> oldestJava(name) <= Jdks.feature(jdk))
                 .isNotEmpty()
-                .allSatisfy(name ->
-                        assertThat(complaints(jdk, DIRECTORY.resolve(name))).isEmpty());
+                .allSatisfy(
+                        name -> assertThat(complaints(DIRECTORY.resolve(name))).isEmpty());
     }
 
-    @ParameterizedTest
-    @MethodSource("dev.akkad.Jdks#all")
-    void aTypingErrorIsNoticed(Path jdk, @TempDir Path directory) throws IOException {
+    @Test
+    void aTypingErrorIsNoticed(@TempDir Path directory) throws IOException {
         for (String option : List.of("-XX:+UseSerialCG", "-XX:CompileCommand=exlude,a.b", "-Xlog:cdz=off")) {
             Path file = Files.writeString(directory.resolve("wrong.args"), option);
-            assertThat(complaints(jdk, file)).as(option).isNotEmpty();
+            assertThat(complaints(file)).as(option).isNotEmpty();
         }
     }
 
@@ -64,14 +59,9 @@ final class ArgumentFilesTest {
         }
     }
 
-    private static int oldestJava(String name) {
-        String digits = name.replaceAll("\\D", "");
-        return digits.isEmpty() ? 17 : Integer.parseInt(digits);
-    }
-
-    /** The exit code would not do: Java 17 reports a wrong compile command and goes on. */
-    private static List<String> complaints(Path jdk, Path file) {
-        List<String> command = List.of(jdk.resolve("bin/java").toString(), "@" + file, "-version");
+    /** The exit code would not do: Java only warns about a deprecated option. */
+    private static List<String> complaints(Path file) {
+        List<String> command = List.of(Jdk.program("java"), "@" + file, "-version");
         Shell.Result result = Shell.run(Duration.ofMinutes(1), Map.of(), command);
         return (result.stdout() + result.stderr())
                 .lines()

@@ -77,7 +77,7 @@ class LauncherScriptTest {
                 done | paste -s -d ' ' -
                 """);
         assertThat(java.toFile().setExecutable(true)).isTrue();
-        Files.writeString(directory.resolve("release"), "JAVA_VERSION=17\n");
+        Files.writeString(directory.resolve("release"), "JAVA_VERSION=25\n");
         Files.createFile(Files.createDirectory(directory.resolve("target")).resolve("akkad.jar"));
         Path script = copyOfCheckout(bin);
         environment.put("AKKAD_NO_BUILD", "1");
@@ -226,14 +226,25 @@ class LauncherScriptTest {
     @Test
     void aJavaHomeWithoutJavaIsRefusedInOneLine() throws Exception {
         assertThat(run(SCRIPT, 1, "--name", "n1"))
-                .isEqualTo("akkad: JAVA_HOME=" + directory + " is no JDK 17 or later\n");
+                .isEqualTo("akkad: JAVA_HOME=" + directory + " is no JDK 25 or later\n");
+    }
+
+    @Test
+    void anOlderJavaIsRefusedInOneLine() throws Exception {
+        Path java = Files.writeString(
+                Files.createDirectories(directory.resolve("bin")).resolve("java"), "#!/bin/sh\n");
+        assertThat(java.toFile().setExecutable(true)).isTrue();
+        Files.writeString(directory.resolve("release"), "JAVA_VERSION=\"24.0.2\"\n");
+
+        assertThat(run(SCRIPT, 1, "--name", "n1"))
+                .isEqualTo("akkad: JAVA_HOME=" + directory + " is no JDK 25 or later\n");
     }
 
     @Test
     void aCheckoutThatCannotBeBuiltIsReportedInOneLine() throws Exception {
         Path bin = Files.createDirectory(directory.resolve("bin"));
         Files.createSymbolicLink(bin.resolve("java"), Path.of("/bin/false"));
-        Files.writeString(directory.resolve("release"), "JAVA_VERSION=17\n");
+        Files.writeString(directory.resolve("release"), "JAVA_VERSION=25\n");
         Files.createFile(directory.resolve("target")); // root may write to any directory
 
         assertThat(run(copyOfCheckout(bin), 1, "local"))
@@ -263,7 +274,7 @@ class LauncherScriptTest {
     void akkadctlFindsTheLibrariesThatItsOwnBuildHasBrought() throws Exception {
         Path bin = Files.createDirectory(directory.resolve("bin"));
         Files.createSymbolicLink(bin.resolve("java"), Path.of("/bin/echo"));
-        Files.writeString(directory.resolve("release"), "JAVA_VERSION=17\n");
+        Files.writeString(directory.resolve("release"), "JAVA_VERSION=25\n");
         forbidArchives();
         Path maven = Files.writeString(directory.resolve("mvnw"), """
                 #!/bin/sh
@@ -280,7 +291,7 @@ class LauncherScriptTest {
     void theFirstStartFromACloneShowsTheStepsOfItsBuild() throws Exception {
         Path bin = Files.createDirectory(directory.resolve("bin"));
         Files.createSymbolicLink(bin.resolve("java"), Path.of("/bin/true"));
-        Files.writeString(directory.resolve("release"), "JAVA_VERSION=17\n");
+        Files.writeString(directory.resolve("release"), "JAVA_VERSION=25\n");
         forbidArchives();
         Path maven = Files.writeString(directory.resolve("mvnw"), """
                 #!/bin/sh

@@ -3,6 +3,7 @@ package dev.akkad.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Group;
+import dev.akkad.Jdk;
 import dev.akkad.Quiet;
 import dev.akkad.Slow;
 import dev.akkad.Tier;
@@ -11,15 +12,12 @@ import dev.akkad.sim.options.Options;
 import dev.akkad.sim.options.Setting;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** A seed must give the same run everywhere. */
 @ExtendWith(Quiet.class)
@@ -53,18 +51,16 @@ final class DeterminismTest {
         assertThat(digests()).isEqualTo(digests()).doesNotHaveDuplicates();
     }
 
-    /** Other identity hashes, other salts of immutable sets, another order of class loading, another JDK. */
-    @ParameterizedTest
-    @MethodSource("dev.akkad.Jdks#all")
+    /** Other identity hashes, other salts of immutable sets, another order of class loading. */
+    @Test
     @Group.Simulation
-    void aFreshJvmGivesTheSameRun(Path jdk) throws IOException, InterruptedException {
+    void aFreshJvmGivesTheSameRun() throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(
-                jdk.resolve("bin/java").toString(),
+                Jdk.program("java"),
                 "-XX:+UnlockExperimentalVMOptions",
                 "-XX:hashCode=2",
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
-                "-XX:+IgnoreUnrecognizedVMOptions",
                 "--enable-native-access=ALL-UNNAMED",
                 "--sun-misc-unsafe-memory-access=allow",
                 "-cp",

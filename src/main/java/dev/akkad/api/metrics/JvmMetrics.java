@@ -100,6 +100,7 @@ final class JvmMetrics {
         return threadIds == null ? 0 : threadIds.length;
     }
 
+    @SuppressWarnings("deprecation") // Finalizers still run, and Prometheus' own client reports their queue too.
     private void memory() {
         MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
         families.gauge(

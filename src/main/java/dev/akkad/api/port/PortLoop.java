@@ -40,6 +40,7 @@ public final class PortLoop implements EventLoop {
         this.requesting = new PendingClients(this, limits);
     }
 
+    @SuppressWarnings("ReferenceEquality")
     boolean serves(Channel connection) {
         return connection.eventLoop() == thread;
     }

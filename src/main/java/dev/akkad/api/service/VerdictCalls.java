@@ -18,7 +18,6 @@ import dev.akkad.wire.GrpcError;
 import dev.akkad.wire.pb.verdictpb.BackupReport;
 import dev.akkad.wire.pb.verdictpb.BackupReportResponse;
 import dev.akkad.wire.pb.verdictpb.VerdictRequest;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 
@@ -32,7 +31,7 @@ public final class VerdictCalls {
     /** A repeated request takes the peer link, in case the Akka Cluster has lost the first. */
     private static final long POLLS_PER_REQUEST = 20;
 
-    private static final long AGE_MILLIS_MAX = TimeUnit.NANOSECONDS.toMillis(Long.MAX_VALUE);
+    private static final long AGE_MILLIS_MAX = Long.MAX_VALUE / 1_000_000;
 
     private VerdictCalls() {}
 

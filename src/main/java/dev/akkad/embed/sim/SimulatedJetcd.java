@@ -109,6 +109,7 @@ final class SimulatedJetcd {
         return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, this::invoke);
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private @Nullable Object invoke(Object self, Method method, Object[] arguments) {
         return switch (method.getName()) {
             case "setTimer", "setPeriodic" -> schedule(method.getName().equals("setPeriodic"), arguments);

@@ -17,7 +17,7 @@ public final class Chances {
             return (int) (seed() >>> (Long.SIZE - bits));
         }
 
-        /** The inherited one keeps a second number for the next caller. */
+        // The inherited one keeps a second number for the next caller.
         @Override
         public synchronized double nextGaussian() {
             return new Random(seed()).nextGaussian();

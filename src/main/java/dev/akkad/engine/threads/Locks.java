@@ -15,10 +15,12 @@ import java.util.function.IntSupplier;
 public final class Locks {
     /** A {@link ReentrantLock}. */
     public static class Reentrant extends ReentrantLock {
+        @SuppressWarnings("this-escape")
         public Reentrant() {
             this(false);
         }
 
+        @SuppressWarnings("this-escape")
         public Reentrant(boolean isFair) {
             super(isFair);
             register(locks -> locks.owned.add(this));
@@ -27,10 +29,12 @@ public final class Locks {
 
     /** A {@link ReentrantReadWriteLock}. */
     public static class ReadWrite extends ReentrantReadWriteLock {
+        @SuppressWarnings("this-escape")
         public ReadWrite() {
             this(false);
         }
 
+        @SuppressWarnings("this-escape")
         public ReadWrite(boolean isFair) {
             super(isFair);
             register(locks -> {

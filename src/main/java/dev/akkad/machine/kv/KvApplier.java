@@ -68,6 +68,7 @@ public final class KvApplier {
         return done(execute(delete));
     }
 
+    @SuppressWarnings("ReferenceEquality")
     public Outcome range(Request.Range range) {
         return budget == ReadBudget.NOBODY
                 ? done(emptyRange())
@@ -166,6 +167,7 @@ public final class KvApplier {
         throw new AssertionError("cannot execute a validated op: " + op);
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private Response execute(Request.Range range) {
         if (budget != ReadBudget.NOBODY && range(range) instanceof Outcome.Done done) {
             return done.response();
@@ -176,6 +178,7 @@ public final class KvApplier {
         return emptyRange();
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private Response.Put execute(Request.Put put) {
         boolean wantsPrevKv = put.prevKv() && budget != ReadBudget.NOBODY;
         boolean needsBefore = wantsPrevKv || put.ignoreValue();
@@ -188,6 +191,7 @@ public final class KvApplier {
         return new Response.Put(keyspace.writeRevision(), returnsPrevKv ? before : null);
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private Response.DeleteRange execute(Request.DeleteRange delete) {
         long at = keyspace.writeRevision();
         KeyRange range = delete.range();

@@ -162,6 +162,7 @@ public final class SpaceReclaimer {
         return !maintenance.defragmentations.isEmpty();
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private TableStore.Steps running() throws IOException {
         CheckpointStore store = machineState.store();
         if (store != defragmentedStore) {

@@ -188,6 +188,7 @@ public final class Remoting {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality")
     synchronized void membersChanged(List<MemberRecord> changed) {
         Set<Long> before = nodes().keySet();
         members = changed;

@@ -345,6 +345,7 @@ public final class ClusterJoiner extends AbstractBehavior<JoinerCommand> {
         return (id == leaderId ? "leader " : "member ") + Long.toHexString(id);
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private void downRemoved() {
         Set<PeerAddress> current = Set.copyOf(members.values());
         if (!current.contains(PeerAddress.of(cluster.selfAddress()))) {
@@ -380,6 +381,7 @@ public final class ClusterJoiner extends AbstractBehavior<JoinerCommand> {
     }
 
     /** A founder counts as in its cluster at once, so that its answers keep others from founding a second one. */
+    @SuppressWarnings("ReferenceEquality")
     private boolean isInCluster() {
         return !cluster.isTerminated()
                 && (retained.hasFounded || cluster.selfMember().status() != MemberStatus.removed());

@@ -72,6 +72,7 @@ public final class ClusterReports {
     }
 
     /** False, and sends nothing, unless that member's node is up and reachable. */
+    @SuppressWarnings("ReferenceEquality")
     public boolean offer(long to, Bytes payload) {
         String url = peerUrls.get(to);
         if (url == null || cluster.isTerminated()) {

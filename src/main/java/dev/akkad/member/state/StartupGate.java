@@ -88,6 +88,7 @@ public final class StartupGate {
     }
 
     /** @param request what {@code then} keeps in memory */
+    @SuppressWarnings("ReferenceEquality")
     public void hold(@Nullable Request request, Reply<Outcome> reply, Runnable then) {
         if (inFlight.isStopping()) {
             reply.complete(new Outcome.Refused(EtcdError.STOPPED));

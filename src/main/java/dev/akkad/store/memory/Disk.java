@@ -130,6 +130,7 @@ public final class Disk {
         writer = null;
     }
 
+    @SuppressWarnings("ReferenceEquality")
     void require(Object by) throws IOException {
         if (by != process) {
             throw new IOException("the disk belongs to another process now");

@@ -202,6 +202,7 @@ public final class Tables implements Closeable {
     }
 
     /** Call after a read by {@code by}. Throws if a later writer has removed records, so the read may be incomplete. */
+    @SuppressWarnings("ReferenceEquality")
     public void requireWhole(Object by) throws IOException {
         Object last = remover;
         if (isDiscarded || writer != by && last != null && last != by) {
@@ -210,6 +211,7 @@ public final class Tables implements Closeable {
     }
 
     /** Makes a batch durable, if {@code by} is the writer: at first, this object itself. */
+    @SuppressWarnings("ReferenceEquality")
     public synchronized void write(Object by, Batch batch) throws IOException {
         if (writer != by) {
             throw replaced();

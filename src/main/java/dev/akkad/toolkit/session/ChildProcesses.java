@@ -18,6 +18,7 @@ public final class ChildProcesses {
         return await(io, start(io, command, variables));
     }
 
+    @SuppressWarnings("ReferenceEquality")
     public static Process start(Io io, List<String> command, Map<String, String> variables) throws Failure {
         io.out().flush();
         boolean isSpelled = Typed.isSpelled(String.join("", command) + String.join("", variables.values()));

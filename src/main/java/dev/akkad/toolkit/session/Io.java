@@ -11,6 +11,7 @@ import java.io.PrintStream;
  */
 public record Io(InputStream in, PrintStream out, PrintStream err, boolean isTerminal) {
     /** Says what the command waits for, if standard input is a terminal. */
+    @SuppressWarnings("ReferenceEquality")
     public void askFor(String input) {
         Ticker.stop();
         if (in == System.in && Boolean.getBoolean("akkad.keyboard")) {

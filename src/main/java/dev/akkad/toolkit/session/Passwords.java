@@ -17,6 +17,7 @@ public final class Passwords {
         this.io = io;
     }
 
+    @SuppressWarnings("ReferenceEquality")
     String ask(String prompt) throws Failure {
         Ticker.stop();
         Console console = io.in() == System.in ? System.console() : null;

@@ -34,7 +34,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 
-/** Programs that use each client. {@code WorldsIT} runs them on Java 25; all must pass. */
+/** Programs that use each client. {@code WorldsIT} runs them; all must pass. */
 final class ClientTrials {
     private static final String CALM = "members=3 faults=0 client-loss-permille=0 drift-permille=0 minority=0"
             + " compact-millis=0 kept-millis=0 loss-permille=0 tick-millis=20 election-ticks=20 link-mean-micros=500";

@@ -47,7 +47,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 
-/** Programs that use the JDK as programs do. {@code WorldsIT} runs them on Java 25, and knows which must fail. */
+/** Programs that use the JDK as programs do. {@code WorldsIT} runs them, and knows which must fail. */
 @SuppressWarnings({"ThreadPriorityCheck", "WaitNotInLoop", "FutureReturnValueIgnored"})
 final class ThreadTrials {
     private static final String CALM = "members=1 faults=0 client-loss-permille=0 drift-permille=0 minority=0";
@@ -293,6 +293,7 @@ final class ThreadTrials {
 
     /** All of it goes into the digest, which must be the same in the second run. */
     @EtcdWorlds(value = 1, set = CALM)
+    @SuppressWarnings("deprecation") // Programs still call getId.
     void clocksAndChanceReplay(World world) {
         world.process("p", me -> {
             assertThat(Instant.now()).isEqualTo(me.clock().instant());

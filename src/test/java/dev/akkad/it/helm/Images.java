@@ -1,6 +1,7 @@
 package dev.akkad.it.helm;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.akkad.Jdk;
 import dev.akkad.Judges;
 import dev.akkad.it.cluster.Shell;
 import dev.akkad.it.packaging.Release;
@@ -26,12 +27,7 @@ final class Images {
             Shell.run(
                             LIMIT,
                             Map.of(),
-                            List.of(
-                                    "unshare",
-                                    "--mount",
-                                    "src/test/tools/image",
-                                    built.toString(),
-                                    Judges.jdk25().toString()))
+                            List.of("unshare", "--mount", "src/test/tools/image", built.toString(), Jdk.HOME))
                     .ok();
         }
         JsonNode config =

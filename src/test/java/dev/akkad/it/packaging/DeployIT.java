@@ -148,7 +148,7 @@ final class DeployIT {
             String[] parts = file.split(" ", 2);
             assertThat(files).anyMatch(line -> line.startsWith(parts[0]) && line.endsWith(" ./" + parts[1]));
         }
-        assertThat(control.ok()).contains("java17-runtime-headless", " Version: " + Build.VERSION + "\n");
+        assertThat(control.ok()).contains("java25-runtime-headless", " Version: " + Build.VERSION + "\n");
     }
 
     @Test

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Group;
-import dev.akkad.Jdks;
+import dev.akkad.Jdk;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.embed.HarmProbe;
 import dev.akkad.embed.StartTimes;
@@ -22,8 +22,6 @@ import java.util.zip.ZipFile;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** What {@code akkad-embed} holds, and what it does to a JVM. */
 @SharesTheMachine
@@ -37,23 +35,18 @@ final class EmbedArtifactIT {
     @TempDir
     Path directory;
 
-    private Shell.Result java(Path jdk, String... arguments) throws IOException {
+    private Shell.Result java(String... arguments) throws IOException {
         Path temporary = Files.createDirectories(directory.resolve("tmp"));
-        List<String> command = new ArrayList<>(List.of(
-                jdk.resolve("bin/java").toString(),
-                "-Djava.io.tmpdir=" + temporary,
-                "-XX:+IgnoreUnrecognizedVMOptions",
-                "--sun-misc-unsafe-memory-access=allow"));
+        List<String> command = new ArrayList<>(
+                List.of(Jdk.program("java"), "-Djava.io.tmpdir=" + temporary, "--sun-misc-unsafe-memory-access=allow"));
         command.addAll(List.of(arguments));
         return Shell.run(
                 LIMIT, Map.of("AKKAD_CACHE_DIR", directory.resolve("cache").toString(), "ETCD_NAME", "other"), command);
     }
 
-    @ParameterizedTest
-    @MethodSource("dev.akkad.Jdks#all")
-    void nothingIsChangedPrintedOrLeftBehind(Path jdk) throws IOException {
+    @Test
+    void nothingIsChangedPrintedOrLeftBehind() throws IOException {
         Shell.Result probe = java(
-                jdk,
                 "-XX:TieredStopAtLevel=1",
                 "-XX:SoftRefLRUPolicyMSPerMB=0",
                 "-Dakka.library-extensions.0=no.such.Extension",
@@ -68,9 +61,8 @@ final class EmbedArtifactIT {
         assertThat(directory.resolve("tmp")).isEmptyDirectory();
     }
 
-    @ParameterizedTest
-    @MethodSource("dev.akkad.Jdks#all")
-    void aModuleIsToldItsOneRequirementAndNeedsNeitherGrpcNorJunit(Path jdk) throws IOException {
+    @Test
+    void aModuleIsToldItsOneRequirementAndNeedsNeitherGrpcNorJunit() throws IOException {
         String sources = "src/test/resources/embed/module/";
         String classes = directory.resolve("classes").toString();
         String modules = "--module-path=" + JAR + File.pathSeparator + classes;
@@ -78,7 +70,7 @@ final class EmbedArtifactIT {
                         LIMIT,
                         Map.of(),
                         List.of(
-                                jdk.resolve("bin/javac").toString(),
+                                Jdk.program("javac"),
                                 modules,
                                 "-d",
                                 classes,
@@ -86,9 +78,8 @@ final class EmbedArtifactIT {
                                 sources + "app/Main.java"))
                 .ok();
 
-        Shell.Result bare = java(jdk, modules, "--module=app/app.Main", directory + "/data");
+        Shell.Result bare = java(modules, "--module=app/app.Main", directory + "/data");
         Shell.Result run = java(
-                jdk,
                 "-XX:TieredStopAtLevel=1",
                 "--add-modules=jdk.unsupported",
                 modules,
@@ -104,7 +95,7 @@ final class EmbedArtifactIT {
     void itStartsWithoutACacheAndPrintsHowFast() throws IOException {
         Files.createFile(directory.resolve("cache"));
 
-        Shell.Result times = java(Jdks.newest(), "-cp", TESTS + File.pathSeparator + JAR, StartTimes.class.getName());
+        Shell.Result times = java("-cp", TESTS + File.pathSeparator + JAR, StartTimes.class.getName());
 
         System.out.println(times.ok());
         assertThat(times.stdout()).contains("start of 3, warm");
@@ -177,8 +168,7 @@ final class EmbedArtifactIT {
                 }
                 """);
 
-        Shell.Result run =
-                java(Jdks.all().get(0), "-cp", "target/akkad.jar" + File.pathSeparator + directory, program.toString());
+        Shell.Result run = java("-cp", "target/akkad.jar" + File.pathSeparator + directory, program.toString());
 
         assertThat(run.ok()).isEqualTo("own log: starts");
     }

@@ -3,7 +3,6 @@ package dev.akkad.it.packaging;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Group;
-import dev.akkad.Judges;
 import dev.akkad.SharesTheMachine;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,7 +46,7 @@ final class EmbedSamplesIT {
 
     @Test
     void clustersAndWorldsRunOnSurefiresModulePath() throws IOException {
-        assertThat(samples.run(Judges.jdk25(), samples.copy("module"), "test").ok())
+        assertThat(samples.run(samples.copy("module"), "test").ok())
                 .contains("Tests run: 3, Failures: 0, Errors: 0, Skipped: 0");
     }
 

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.akkad.Eventually;
 import dev.akkad.Group;
-import dev.akkad.Jdks;
 import dev.akkad.Pki;
 import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
@@ -147,14 +146,10 @@ final class ImageIT {
     }
 
     @Test
-    void theRuntimeIsJava25WhereTheBuildHasOne() {
-        // A JDK that was only fetched for the tests is not shipped.
-        boolean has25 = Jdks.all().stream()
-                .filter(jdk -> jdk.startsWith("/usr/lib/jvm"))
-                .anyMatch(jdk -> Jdks.feature(jdk) == 25 && Files.exists(jdk.resolve("bin/jlink")));
-
-        assertThat(Jdks.feature(image.resolve("/usr/share/akkad/runtime")))
-                .isEqualTo(has25 ? 25 : Runtime.version().feature());
+    void theRuntimeIsTheJavaOfTheBuild() {
+        assertThat(image.resolve("/usr/share/akkad/runtime/release"))
+                .content()
+                .contains("JAVA_VERSION=\"" + System.getProperty("java.version") + '"');
     }
 
     /** Prometheus' JMX exporter serves its metrics with the JDK's HTTP server, and a failing agent stops the JVM. */

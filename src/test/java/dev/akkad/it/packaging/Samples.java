@@ -1,5 +1,6 @@
 package dev.akkad.it.packaging;
 
+import dev.akkad.Jdk;
 import dev.akkad.Judges;
 import dev.akkad.it.cluster.FileTree;
 import dev.akkad.it.cluster.Shell;
@@ -29,10 +30,10 @@ record Samples(Path directory) {
 
     /** Maven's output; fails unless the build succeeds. */
     String build(Path project, String... arguments) throws IOException {
-        return run(Path.of(System.getProperty("java.home")), project, arguments).ok();
+        return run(project, arguments).ok();
     }
 
-    Shell.Result run(Path jdk, Path project, String... arguments) throws IOException {
+    Shell.Result run(Path project, String... arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of("mvnw").toAbsolutePath().toString(),
                 "--batch-mode",
@@ -45,7 +46,7 @@ record Samples(Path directory) {
             command.add("-Dmaven.repo.local=" + local);
         }
         command.addAll(List.of(arguments));
-        return Shell.run(LIMIT, environment(jdk), command);
+        return Shell.run(LIMIT, environment(), command);
     }
 
     /** Gradle's output; fails unless the tests pass. Leaves no daemon. */
@@ -59,15 +60,17 @@ record Samples(Path directory) {
                 "-Dmaven.repo.local=" + repository(),
                 "-Pakkad.version=" + VERSION,
                 "test");
-        return Shell.run(LIMIT, environment(Path.of(System.getProperty("java.home"))), command)
-                .ok();
+        return Shell.run(LIMIT, environment(), command).ok();
     }
 
-    private Map<String, String> environment(Path jdk) {
+    private Map<String, String> environment() {
         return Map.of(
-                "MAVEN_OPTS", QUICK,
-                "JAVA_HOME", jdk.toString(),
-                "AKKAD_CACHE_DIR", directory.resolve("cache").toString());
+                "MAVEN_OPTS",
+                QUICK,
+                "JAVA_HOME",
+                Jdk.HOME,
+                "AKKAD_CACHE_DIR",
+                directory.resolve("cache").toString());
     }
 
     private Path repository() throws IOException {

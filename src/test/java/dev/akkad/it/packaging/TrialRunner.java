@@ -1,6 +1,6 @@
 package dev.akkad.it.packaging;
 
-import dev.akkad.Judges;
+import dev.akkad.Jdk;
 import dev.akkad.engine.worlds.Trials;
 import dev.akkad.it.cluster.Shell;
 import java.io.File;
@@ -19,11 +19,11 @@ record TrialRunner(Path directory, Duration limit) {
     private static final String TRIALS = "dev.akkad.engine.worlds.";
 
     /** Returns what they have printed. */
-    String run(Path jdk, String option, String... steps) {
+    String runWith(String option, String... steps) {
         List<String> command = new ArrayList<>(List.of(
                 "env",
                 "--chdir=" + directory,
-                jdk.resolve("bin/java").toString(),
+                Jdk.program("java"),
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UnlockExperimentalVMOptions",
                 option,
@@ -41,7 +41,7 @@ record TrialRunner(Path directory, Duration limit) {
     }
 
     String run(String... steps) {
-        return run(Judges.jdk25(), "-XX:+UseSerialGC", steps);
+        return runWith("-XX:+UseSerialGC", steps);
     }
 
     void compile(Path source) {
@@ -49,7 +49,7 @@ record TrialRunner(Path directory, Duration limit) {
                         limit,
                         Map.of(),
                         List.of(
-                                Judges.jdk25().resolve("bin/javac").toString(),
+                                Jdk.program("javac"),
                                 "-cp",
                                 System.getProperty("java.class.path"),
                                 "-d",

@@ -1,11 +1,8 @@
 package dev.akkad.it.packaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.akkad.Group;
-import dev.akkad.Jdks;
-import dev.akkad.Judges;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.it.cluster.Shell;
 import java.io.IOException;
@@ -38,8 +35,8 @@ final class WorldsIT {
     @TempDir
     Path directory;
 
-    private String trials(Path jdk, String option, String... steps) {
-        return new TrialRunner(directory, LIMIT).run(jdk, option, steps);
+    private String trials(String option, String... steps) {
+        return new TrialRunner(directory, LIMIT).runWith(option, steps);
     }
 
     private static Map<String, String> byFirstGroup(Pattern pattern, String output) {
@@ -50,7 +47,7 @@ final class WorldsIT {
 
     @Test
     void programsRunReplayInAnotherJvmAndAreToldWhereTheyCannot() {
-        String output = trials(Judges.jdk25(), "-XX:hashCode=0", "ThreadTrials", "ClientTrials");
+        String output = trials("-XX:hashCode=0", "ThreadTrials", "ClientTrials");
         Map<String, String> failures = byFirstGroup(FAILURE, output);
 
         assertThat(failures).as(output).hasSize(10);
@@ -74,26 +71,16 @@ final class WorldsIT {
         assertThat(output)
                 .containsPattern("ThreadTrials.java:\\d+ calls Instant.now\\(\\): it got its process's clock");
 
-        assertThat(byFirstGroup(SUMMARY, trials(Judges.jdk25(), "-XX:hashCode=2", "ThreadTrials", "ClientTrials")))
+        assertThat(byFirstGroup(SUMMARY, trials("-XX:hashCode=2", "ThreadTrials", "ClientTrials")))
                 .hasSize(15)
                 .isEqualTo(byFirstGroup(SUMMARY, output));
     }
 
-    @Test
-    void anOlderJavaSkipsThemWithTheReason() {
-        Path jdk = Jdks.oldest();
-        assumeTrue(Jdks.feature(jdk) < 25, "this machine has no JDK before 25");
-
-        assertThat(trials(jdk, "-Xmx256m", "ClientTrials").lines())
-                .hasSize(5)
-                .allMatch(line -> line.startsWith("SKIPPED ") && line.contains("needs Java 25 or newer"));
-    }
-
     private void passAndReplay(String trials, int methods) {
-        String output = trials(Judges.jdk25(), "-XX:hashCode=0", trials);
+        String output = trials("-XX:hashCode=0", trials);
 
         assertThat(output).doesNotContain("FAILED");
-        assertThat(byFirstGroup(SUMMARY, trials(Judges.jdk25(), "-XX:hashCode=2", trials)))
+        assertThat(byFirstGroup(SUMMARY, trials("-XX:hashCode=2", trials)))
                 .hasSize(methods)
                 .isEqualTo(byFirstGroup(SUMMARY, output));
     }
@@ -109,15 +96,13 @@ final class WorldsIT {
     }
 
     @Test
-    void theThreadsOfJava25Work() {
-        new TrialRunner(directory, LIMIT).compile(Path.of("src/test/resources/worlds/Java25Trials.java"));
-
-        passAndReplay("Java25Trials", 1);
+    void virtualThreadsWork() {
+        passAndReplay("VirtualThreadTrials", 1);
     }
 
     @Test
     void seededProgramsSeeTheSameAsOnTheRealJdk() {
-        String output = trials(Judges.jdk25(), "-XX:hashCode=0", "DifferentialTrials");
+        String output = trials("-XX:hashCode=0", "DifferentialTrials");
         Function<String, List<String>> seenOn = side -> output.lines()
                 .filter(line -> line.startsWith(side))
                 .map(line -> line.substring(side.length()))
@@ -132,7 +117,7 @@ final class WorldsIT {
 
     @Test
     void anAssertionThatNobodyJoinsFailsTheWorld() {
-        assertThat(trials(Judges.jdk25(), "-XX:hashCode=0", "UnjoinedTrials").split("(?m)^FAILED ", -1))
+        assertThat(trials("-XX:hashCode=0", "UnjoinedTrials").split("(?m)^FAILED ", -1))
                 .filteredOn(failure -> failure.contains(": the lost assertion"))
                 .hasSize(17);
     }
@@ -354,8 +339,7 @@ final class WorldsIT {
             Files.writeString(source, Files.readString(source).replaceAll("@EtcdWorlds\\(\\d+\\)", "@EtcdWorlds(50)"));
         }
 
-        String output = samples.run(Judges.jdk25(), project, "test", "-Dtest=!JetcdTest")
-                .stdout();
+        String output = samples.run(project, "test", "-Dtest=!JetcdTest").stdout();
 
         assertThat(output).containsPattern("Tests run: \\d+, Failures: 3, Errors: 0, Skipped: 0\\R");
         assertThat(output.lines().filter(line -> line.startsWith("mended: 50 worlds")))
@@ -373,7 +357,6 @@ final class WorldsIT {
         Samples samples = new Samples(directory);
 
         Shell.Result build = samples.run(
-                Judges.jdk25(),
                 samples.copy("worlds"),
                 "test",
                 "-Dtest=JetcdTest",

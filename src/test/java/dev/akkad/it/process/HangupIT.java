@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
 import dev.akkad.Group;
-import dev.akkad.Jdks;
 import dev.akkad.Judges;
 import dev.akkad.Pki;
 import dev.akkad.SharesTheMachine;
@@ -80,8 +79,7 @@ final class HangupIT {
     @Test
     void theLogLevelFollowsTheFileUnlessThatIsInvalid() throws IOException {
         Path file = Files.writeString(directory.resolve("akkad.yaml"), settings("info"));
-        member.flags("--config-file=" + file)
-                .environment("JAVA_HOME", Jdks.oldest().toString());
+        member.flags("--config-file=" + file);
         cluster.start(0);
 
         Files.writeString(file, settings("loud"));

@@ -131,6 +131,7 @@ final class Client implements AutoCloseable {
     }
 
     /** Sends the body, or what it has kept back of it. */
+    @SuppressWarnings("ReferenceEquality")
     private void send(boolean isFirst) {
         ByteBuf body = Unpooled.wrappedBuffer(request.body().asReadOnlyByteBuffer());
         ByteBuf all = switch (request.transport()) {

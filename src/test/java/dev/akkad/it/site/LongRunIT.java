@@ -52,7 +52,7 @@ final class LongRunIT {
     }
 
     private void run(boolean isPair) throws Exception {
-        assumeFalse(Judges.isEtcd35(), "this test needs Go 1.26, for etcd's client");
+        assumeFalse(Judges.isEtcd35(), "this test needs Go 1.27, for etcd's client");
         if (!LENGTH.isZero()) {
             assertThat(LENGTH).as("akkad.site.minutes, for the check for leaks").isGreaterThanOrEqualTo(LENGTH_MIN);
         }

@@ -82,6 +82,7 @@ class DirectCodecsTest {
     }
 
     @Test
+    @SuppressWarnings("ReferenceEquality")
     void aChunkRefersToItsData() {
         byte[] data = new byte[256 * 1024];
         var chunk = new PeerMessage.SnapshotChunk(1, 1, 0, false, 0, Bytes.wrap(data), List.of(), 1, 1);

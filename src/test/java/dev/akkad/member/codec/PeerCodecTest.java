@@ -222,6 +222,7 @@ class PeerCodecTest {
     }
 
     @Test
+    @SuppressWarnings("ReferenceEquality")
     void aBatchRefersToItsLargeEntriesAndHasTheSameBytes() {
         byte[] large = new byte[100_000];
         new Random(1).nextBytes(large);

@@ -160,12 +160,6 @@ final class LeaseManagerTest {
         isRevoked();
     }
 
-    private void listByExpiry() {
-        member.leaseWork().servedBy(leases);
-        member.leaseWork().ask(new LeaseCommand.ListByExpiry(register(client), 1, 2));
-        listed();
-    }
-
     @Test
     void onlyTheLeaderTellsTheOrderOfLeases() {
         leases.tell(new LeaseCommand.Facts(

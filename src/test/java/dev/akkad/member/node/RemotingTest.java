@@ -232,6 +232,7 @@ final class RemotingTest {
         survives(victim, trouble, this::areAllUp);
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private void survives(Observed victim, Runnable trouble, BooleanSupplier isOver) {
         ActorSystem<?> before = victim.akka;
         trouble.run();

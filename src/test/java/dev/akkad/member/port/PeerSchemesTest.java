@@ -137,7 +137,7 @@ final class PeerSchemesTest {
     }
 
     private void assertRefused(String url, @Nullable TlsContext tls, String line) throws IOException {
-        try (Peer peer = sendingTo(url, tls)) {
+        try (Peer _ = sendingTo(url, tls)) {
             Eventually.holds(line, () -> rejections.all().toString().contains(line));
         }
         assertThat(both.received).isEmpty();

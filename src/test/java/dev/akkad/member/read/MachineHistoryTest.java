@@ -22,9 +22,8 @@ import dev.akkad.member.watch.HistoryReader;
 import dev.akkad.mvcc.KeyRange;
 import dev.akkad.wire.WatchWire;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -182,7 +181,7 @@ final class MachineHistoryTest {
         member.machineState().publishMachine(machine.machine);
         HistoryReader history = history();
 
-        Map<CompletableFuture<List<Long>>, List<Long>> expected = new HashMap<>();
+        IdentityHashMap<CompletableFuture<List<Long>>, List<Long>> expected = new IdentityHashMap<>();
         for (int i = 0; i < 100; i++) {
             String prefix = "k" + i % 10;
             long from = 2L + random.nextInt(keys.size() - 2);

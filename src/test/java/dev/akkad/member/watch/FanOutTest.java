@@ -106,6 +106,7 @@ final class FanOutTest {
     }
 
     @Test
+    @SuppressWarnings("ReferenceEquality")
     void watchersOfOneRangeShareTheirBatch() {
         watch(1);
         burst();

@@ -30,7 +30,7 @@ final class ToolsArchiveTest {
             # The gate is in the test's temporary directory, so this ends with the test at the latest.
             while [ -e "$GATE" ]; do sleep 0.1; done
             for argument; do
-              case $argument in -XX:ArchiveClassesAtExit=*) echo made >"${argument#*=}" ;; esac
+              case $argument in -XX:AOTCacheOutput=*) echo made >"${argument#*=}" ;; esac
             done
             """;
 
@@ -55,9 +55,9 @@ final class ToolsArchiveTest {
         Path java = Files.createDirectories(root.resolve("jdk/bin")).resolve("java");
         Files.writeString(java, JAVA);
         Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwxr-xr-x"));
-        Files.writeString(root.resolve("jdk/release"), "JAVA_VERSION=\"17.0.1\"\n");
+        Files.writeString(root.resolve("jdk/release"), "JAVA_VERSION=\"25.0.1\"\n");
         calls = Files.writeString(root.resolve("calls"), "");
-        archive = root.resolve("cache/archive/edition-" + place(home) + "-ctl-17.0.1.jsa");
+        archive = root.resolve("cache/archive/edition-" + place(home) + "-ctl-25.0.1.aot");
     }
 
     /** What the launcher calls an installation's directory. */

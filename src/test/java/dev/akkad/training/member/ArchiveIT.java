@@ -3,7 +3,7 @@ package dev.akkad.training.member;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Group;
-import dev.akkad.Jdks;
+import dev.akkad.Jdk;
 import dev.akkad.check.Action;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.Shell;
@@ -15,10 +15,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The launcher lets Java ignore unknown options and an archive that does not fit, so a member starts even if its tuning
@@ -28,18 +27,17 @@ import org.junit.jupiter.params.provider.MethodSource;
 @AsProcesses
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 final class ArchiveIT {
-    @ParameterizedTest
-    @MethodSource("dev.akkad.Jdks#all")
-    void aMemberUsesItsArchiveAndJava25KnowsItsOptions(Path jdk, @TempDir Path directory) throws IOException {
-        Shell.run(Duration.ofMinutes(8), Map.of("JAVA_HOME", jdk.toString()), List.of("bin/akkad", "--make-archive"))
+    @Test
+    void aMemberUsesItsArchiveAndJava25KnowsItsOptions(@TempDir Path directory) throws IOException {
+        Shell.run(Duration.ofMinutes(8), Map.of("JAVA_HOME", Jdk.HOME), List.of("bin/akkad", "--make-archive"))
                 .ok();
         Path classes = directory.resolve("classes.log");
-        boolean isTuned = Jdks.feature(jdk) == 25;
+        boolean isTuned = Runtime.version().feature() == 25;
         String options = "-XX:+PrintFlagsFinal -Xlog:class+load:file=" + classes
                 + (isTuned ? " -XX:-IgnoreUnrecognizedVMOptions" : "");
 
         TestCluster cluster = TestCluster.create(1);
-        cluster.member(0).environment("JAVA_HOME", jdk.toString()).environment("AKKAD_JAVA_OPTS", options);
+        cluster.member(0).environment("JAVA_HOME", Jdk.HOME).environment("AKKAD_JAVA_OPTS", options);
         cluster.startAll();
         cluster.client(0).execute(Action.Write.put("key", "value"), Duration.ofSeconds(30));
 

@@ -52,7 +52,7 @@ public final class GoProgram {
                 return go.toAbsolutePath();
             }
         }
-        throw new BenchException("--load go needs Go 1.26 or newer on the PATH, or " + VARIABLE + " set to a build of "
+        throw new BenchException("--load go needs Go 1.27 or newer on the PATH, or " + VARIABLE + " set to a build of "
                 + MODULE + "/load");
     }
 

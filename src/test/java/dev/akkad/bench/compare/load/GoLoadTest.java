@@ -83,7 +83,7 @@ class GoLoadTest {
     void aCheckoutNeedsAGoThatBuildsIt() throws Exception {
         Files.createDirectories(home.resolve("src/test/go/load"));
         Map<String, String> environment = Map.of("PATH", home.toString());
-        assertThatThrownBy(() -> find(environment)).hasMessageContainingAll("needs Go 1.26", "AKKAD_GO_LOAD");
+        assertThatThrownBy(() -> find(environment)).hasMessageContainingAll("needs Go 1.27", "AKKAD_GO_LOAD");
 
         script("go", "echo go.mod requires a newer go >&2; exit 1");
         assertThatThrownBy(() -> find(environment))
