@@ -1,8 +1,8 @@
 /**
  * Small utilities that every package may use. It depends on no other package, and uses no clock, file or socket.
  *
- * <p>Start with {@link dev.akkad.base.Bytes} (keys and values), {@link dev.akkad.base.Checks} (invariants that stay on
- * in production) and {@link dev.akkad.base.Dispatch} (exhaustive dispatch over sealed types).
+ * <p>Start with {@link dev.akkad.base.Bytes} (keys and values) and {@link dev.akkad.base.Checks} (invariants that stay
+ * on in production).
  *
  * <p>A put's value gets a new array four times: from the socket, in its entry, in the journal's record and in its
  * stored form. All other stages share one of these, by {@link dev.akkad.base.Bytes#slice} and

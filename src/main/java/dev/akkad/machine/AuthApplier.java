@@ -5,7 +5,6 @@ import dev.akkad.auth.Permission;
 import dev.akkad.auth.Role;
 import dev.akkad.auth.User;
 import dev.akkad.base.Bytes;
-import dev.akkad.base.Dispatch;
 import dev.akkad.machine.request.AuthRequest;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
@@ -26,22 +25,6 @@ import org.jspecify.annotations.Nullable;
 final class AuthApplier {
     private static final Bytes ENABLED = Bytes.utf8("authEnabled");
     private static final Bytes REVISION = Bytes.utf8("authRevision");
-
-    private static final Dispatch<AuthApplier, AuthRequest.Change, Outcome> APPLY =
-            Dispatch.<AuthApplier, AuthRequest.Change, Outcome>over(AuthRequest.Change.class)
-                    .on(AuthRequest.Enable.class, (auth, enable) -> auth.enable())
-                    .on(AuthRequest.Disable.class, (auth, disable) -> auth.disable())
-                    .on(AuthRequest.Authenticate.class, AuthApplier::authenticate)
-                    .on(AuthRequest.UserAdd.class, AuthApplier::userAdd)
-                    .on(AuthRequest.UserDelete.class, AuthApplier::userDelete)
-                    .on(AuthRequest.UserChangePassword.class, AuthApplier::userChangePassword)
-                    .on(AuthRequest.UserGrantRole.class, AuthApplier::userGrantRole)
-                    .on(AuthRequest.UserRevokeRole.class, AuthApplier::userRevokeRole)
-                    .on(AuthRequest.RoleAdd.class, AuthApplier::roleAdd)
-                    .on(AuthRequest.RoleDelete.class, AuthApplier::roleDelete)
-                    .on(AuthRequest.RoleGrantPermission.class, AuthApplier::roleGrantPermission)
-                    .on(AuthRequest.RoleRevokePermission.class, AuthApplier::roleRevokePermission)
-                    .build();
 
     private final MachineStore store;
     private final Keyspace keyspace;
@@ -79,7 +62,20 @@ final class AuthApplier {
     }
 
     Outcome apply(AuthRequest.Change change) {
-        return APPLY.apply(this, change);
+        return switch (change) {
+            case AuthRequest.Enable _ -> enable();
+            case AuthRequest.Disable _ -> disable();
+            case AuthRequest.Authenticate request -> authenticate(request);
+            case AuthRequest.UserAdd request -> userAdd(request);
+            case AuthRequest.UserDelete request -> userDelete(request);
+            case AuthRequest.UserChangePassword request -> userChangePassword(request);
+            case AuthRequest.UserGrantRole request -> userGrantRole(request);
+            case AuthRequest.UserRevokeRole request -> userRevokeRole(request);
+            case AuthRequest.RoleAdd request -> roleAdd(request);
+            case AuthRequest.RoleDelete request -> roleDelete(request);
+            case AuthRequest.RoleGrantPermission request -> roleGrantPermission(request);
+            case AuthRequest.RoleRevokePermission request -> roleRevokePermission(request);
+        };
     }
 
     /** Returns and clears the changes since the last call. */

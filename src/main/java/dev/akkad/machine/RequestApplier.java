@@ -1,6 +1,5 @@
 package dev.akkad.machine;
 
-import dev.akkad.base.Dispatch;
 import dev.akkad.machine.kv.KvApplier;
 import dev.akkad.machine.request.AuthRequest;
 import dev.akkad.machine.request.EtcdError;
@@ -15,29 +14,6 @@ import dev.akkad.mvcc.Keyspace;
 
 /** The last layer of the apply chain: dispatches each kind of request. */
 final class RequestApplier implements Applier {
-    private static final Dispatch<RequestApplier, Request, Outcome> APPLY =
-            Dispatch.<RequestApplier, Request, Outcome>over(Request.class)
-                    .on(Request.Put.class, (applier, put) -> applier.kv.put(put))
-                    .on(Request.DeleteRange.class, (applier, delete) -> applier.kv.deleteRange(delete))
-                    .on(Request.Range.class, (applier, range) -> applier.kv.range(range))
-                    .on(Request.Txn.class, (applier, txn) -> applier.kv.txn(txn))
-                    .on(Request.Missing.class, (applier, missing) -> new Outcome.Refused(EtcdError.KEY_NOT_FOUND))
-                    .on(Request.Compact.class, RequestApplier::compact)
-                    .on(Request.LeaseGrant.class, (applier, grant) -> applier.leases.grant(grant))
-                    .on(Request.LeaseRevoke.class, (applier, revoke) -> applier.leases.revoke(revoke))
-                    .on(Request.LeaseCheckpoint.class, (applier, request) -> applier.leases.checkpoint(request))
-                    .on(Request.Alarm.class, RequestApplier::alarm)
-                    .onEach(AuthRequest.Change.class, RequestApplier::changeAuth)
-                    .onEach(AuthRequest.Query.class, (applier, query) -> unexpected(query))
-                    .onEach(StandbyRequest.class, (applier, request) -> unexpected(request))
-                    .on(Request.PublishMember.class, RequestApplier::publish)
-                    .on(Request.SetClusterVersion.class, RequestApplier::setClusterVersion)
-                    .on(Request.SetDowngrade.class, RequestApplier::setDowngrade)
-                    .on(Request.ReportBackup.class, RequestApplier::reportBackup)
-                    .on(Request.SetHistory.class, RequestApplier::setHistory)
-                    .on(Request.PauseAutopilot.class, RequestApplier::pauseAutopilot)
-                    .build();
-
     private final Keyspace keyspace;
     private final CompactionRecords compactions;
     private final KvApplier kv;
@@ -71,12 +47,27 @@ final class RequestApplier implements Applier {
 
     @Override
     public Outcome apply(Request request) {
-        return APPLY.apply(this, request);
-    }
-
-    /** Queries are not in the log, and {@link StandbyLayer} applies its own requests. */
-    private static Outcome unexpected(Request request) {
-        throw new AssertionError("cannot apply " + request);
+        return switch (request) {
+            case Request.Put put -> kv.put(put);
+            case Request.DeleteRange delete -> kv.deleteRange(delete);
+            case Request.Range range -> kv.range(range);
+            case Request.Txn txn -> kv.txn(txn);
+            case Request.Missing _ -> new Outcome.Refused(EtcdError.KEY_NOT_FOUND);
+            case Request.Compact compact -> compact(compact);
+            case Request.LeaseGrant grant -> leases.grant(grant);
+            case Request.LeaseRevoke revoke -> leases.revoke(revoke);
+            case Request.LeaseCheckpoint checkpoint -> leases.checkpoint(checkpoint);
+            case Request.Alarm alarm -> alarm(alarm);
+            case AuthRequest.Change change -> changeAuth(change);
+            case Request.PublishMember publish -> publish(publish);
+            case Request.SetClusterVersion set -> setClusterVersion(set);
+            case Request.SetDowngrade set -> setDowngrade(set);
+            case Request.ReportBackup report -> reportBackup(report);
+            case Request.SetHistory set -> setHistory(set);
+            case Request.PauseAutopilot pause -> pauseAutopilot(pause);
+            // Queries are not in the log, and StandbyLayer applies its own requests.
+            case AuthRequest.Query _, StandbyRequest _ -> throw new AssertionError("cannot apply " + request);
+        };
     }
 
     private Outcome compact(Request.Compact compact) {

@@ -1,7 +1,6 @@
 package dev.akkad.machine;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.base.Dispatch;
 import dev.akkad.machine.request.AuthRequest;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
@@ -19,14 +18,6 @@ import java.util.List;
 
 /** Keeps the {@link StandbyState}. Unless the cluster serves, it applies only what a replicator copies. */
 final class StandbyLayer implements Applier {
-    private static final Dispatch<StandbyLayer, StandbyRequest.Change, Outcome> APPLY =
-            Dispatch.<StandbyLayer, StandbyRequest.Change, Outcome>over(StandbyRequest.Change.class)
-                    .on(StandbyRequest.Transition.class, StandbyLayer::transition)
-                    .on(StandbyRequest.Replay.class, StandbyLayer::replay)
-                    .on(StandbyRequest.CopyCompaction.class, (layer, copy) -> layer.compact(copy.revision()))
-                    .on(StandbyRequest.CopyAccounts.class, StandbyLayer::copyAccounts)
-                    .build();
-
     private final MachineStore store;
     private final Keyspace keyspace;
     private final LeaseApplier leases;
@@ -83,7 +74,7 @@ final class StandbyLayer implements Applier {
             return status();
         }
         if (request instanceof StandbyRequest.Change change) {
-            return isAllowed(change) ? APPLY.apply(this, change) : new Outcome.Refused(EtcdError.STANDBY_CHANGED);
+            return isAllowed(change) ? carryOut(change) : new Outcome.Refused(EtcdError.STANDBY_CHANGED);
         }
         if (request instanceof Request.SetHistory set && set.step() == Request.SetHistory.Step.FOLLOW) {
             if (!state.isServing()) { // or the replicator has not seen the promotion yet
@@ -112,6 +103,15 @@ final class StandbyLayer implements Applier {
     private static boolean changesCopy(Request request) {
         return RequestRules.changesData(request)
                 || request instanceof AuthRequest.Change && !(request instanceof AuthRequest.Authenticate);
+    }
+
+    private Outcome carryOut(StandbyRequest.Change change) {
+        return switch (change) {
+            case StandbyRequest.Transition transition -> transition(transition);
+            case StandbyRequest.Replay replay -> replay(replay);
+            case StandbyRequest.CopyCompaction copy -> compact(copy.revision());
+            case StandbyRequest.CopyAccounts copy -> copyAccounts(copy);
+        };
     }
 
     private Outcome transition(StandbyRequest.Transition transition) {

@@ -1,7 +1,6 @@
 package dev.akkad.member;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.base.Dispatch;
 import dev.akkad.base.SizeLimits;
 import dev.akkad.heap.Budget;
 import dev.akkad.heap.Reservation;
@@ -41,40 +40,6 @@ public final class ResponseBudget implements ReadBudget {
     /** What refers to a shared value in the encoded response, with the beginning of the value. */
     private static final int SHARING_BYTES = 512;
 
-    /** Loading this class fails if a kind of response is missing here. */
-    private static final Dispatch<ResponseBudget, Response, Boolean> WEIGH =
-            Dispatch.<ResponseBudget, Response, Boolean>over(Response.class)
-                    .on(Response.Range.class, ResponseBudget::takeRange)
-                    .on(Response.Put.class, (budget, put) -> put.prevKv() == null || budget.take(put.prevKv()))
-                    .on(Response.DeleteRange.class, (budget, delete) -> budget.takeAll(delete.prevKvs()))
-                    .on(Response.Txn.class, ResponseBudget::takeTxn)
-                    .on(Response.LeaseTimeToLive.class, (budget, lease) -> budget.takeEach(lease.keys(), Bytes::length))
-                    .on(Response.LeaseLeases.class, (budget, all) -> budget.takeEach(all.ids(), id -> Long.BYTES))
-                    .on(Response.Alarm.class, (budget, all) -> budget.takeEach(all.alarms(), alarm -> Long.BYTES))
-                    .on(Response.Names.class, (budget, all) -> budget.takeEach(all.names(), String::length))
-                    .on(
-                            Response.Permissions.class,
-                            (budget, role) -> budget.takeEach(
-                                    role.permissions(),
-                                    each -> each.key().length() + each.end().length()))
-                    .on(
-                            Response.Members.class,
-                            (budget, all) -> budget.takeEach(
-                                    all.members(), each -> each.toString().length()))
-                    .on(
-                            Response.Authenticated.class,
-                            (budget, login) -> budget.take(login.token().length()))
-                    .on(Response.AuthStatus.class, ResponseBudget::takeFixed)
-                    .on(Response.Compact.class, ResponseBudget::takeFixed)
-                    .on(Response.LeaseGrant.class, ResponseBudget::takeFixed)
-                    .on(Response.LeaseRevoke.class, ResponseBudget::takeFixed)
-                    .on(Response.LeaseKeepAlive.class, ResponseBudget::takeFixed)
-                    .on(Response.HashKv.class, ResponseBudget::takeFixed)
-                    .on(Response.Hash.class, ResponseBudget::takeFixed)
-                    .on(Response.Standby.class, ResponseBudget::takeFixed)
-                    .on(Response.Done.class, ResponseBudget::takeFixed)
-                    .build();
-
     private final Supplier<Reservation> keeper;
     private final int copies;
     private final boolean isRefusable;
@@ -102,7 +67,7 @@ public final class ResponseBudget implements ReadBudget {
     /** Counts a response that is loaded, until {@link #giveBack}. Returns null if it is refused. */
     public static @Nullable ResponseBudget charge(Response response, Reservation call, boolean isRefusable) {
         ResponseBudget budget = new ResponseBudget(call::keep, response instanceof Response.Range, isRefusable, 0);
-        if (WEIGH.apply(budget, response) && (budget.neededBytes <= COVERED_BYTES || budget.reserve())) {
+        if (budget.weigh(response) && (budget.neededBytes <= COVERED_BYTES || budget.reserve())) {
             return budget;
         }
         budget.giveBack();
@@ -183,6 +148,32 @@ public final class ResponseBudget implements ReadBudget {
         return take(bytes);
     }
 
+    private boolean weigh(Response response) {
+        return switch (response) {
+            case Response.Range range -> takeRange(range);
+            case Response.Put put -> put.prevKv() == null || take(put.prevKv());
+            case Response.DeleteRange delete -> takeAll(delete.prevKvs());
+            case Response.Txn txn -> takeTxn(txn);
+            case Response.LeaseTimeToLive lease -> takeEach(lease.keys(), Bytes::length);
+            case Response.LeaseLeases all -> takeEach(all.ids(), _ -> Long.BYTES);
+            case Response.Alarm all -> takeEach(all.alarms(), _ -> Long.BYTES);
+            case Response.Names all -> takeEach(all.names(), String::length);
+            case Response.Permissions role ->
+                takeEach(role.permissions(), each -> each.key().length() + each.end().length());
+            case Response.Members all -> takeEach(all.members(), each -> each.toString().length());
+            case Response.Authenticated login -> take(login.token().length());
+            case Response.AuthStatus _,
+                    Response.Compact _,
+                    Response.LeaseGrant _,
+                    Response.LeaseRevoke _,
+                    Response.LeaseKeepAlive _,
+                    Response.HashKv _,
+                    Response.Hash _,
+                    Response.Standby _,
+                    Response.Done _ -> take(OBJECT_BYTES);
+        };
+    }
+
     private boolean takeRange(Response.Range range) {
         return range.parts().isEmpty()
                 ? takeAll(range.kvs())
@@ -210,15 +201,11 @@ public final class ResponseBudget implements ReadBudget {
 
     private boolean takeTxn(Response.Txn txn) {
         for (Response each : txn.responses()) {
-            if (!take(OBJECT_BYTES / 2) || !WEIGH.apply(this, each)) {
+            if (!take(OBJECT_BYTES / 2) || !weigh(each)) {
                 return false;
             }
         }
         return true;
-    }
-
-    private boolean takeFixed(Response ofFewNumbers) {
-        return take(OBJECT_BYTES);
     }
 
     private Reservation reservation() {

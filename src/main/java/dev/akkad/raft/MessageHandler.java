@@ -1,8 +1,5 @@
 package dev.akkad.raft;
 
-import static dev.akkad.base.Dispatch.run;
-
-import dev.akkad.base.Dispatch;
 import dev.akkad.raft.Message.AppendRequest;
 import dev.akkad.raft.Message.AppendResponse;
 import dev.akkad.raft.Message.ForwardedProposal;
@@ -19,23 +16,6 @@ import dev.akkad.raft.Message.VoteResponse;
 
 /** Applies the term rules that all roles share (paper 5.1), then passes the message to the current role. */
 final class MessageHandler {
-    private static final Dispatch<MessageHandler, Message, MessageHandler> DELIVER =
-            Dispatch.<MessageHandler, Message, MessageHandler>over(Message.class)
-                    .on(PreVoteRequest.class, run((r, m) -> r.voting.onPreVoteRequest(m)))
-                    .on(VoteRequest.class, run((r, m) -> r.voting.onVoteRequest(m)))
-                    .on(PreVoteResponse.class, run((r, m) -> r.role().onPreVoteResponse(m)))
-                    .on(VoteResponse.class, run((r, m) -> r.role().onVoteResponse(m)))
-                    .on(AppendRequest.class, run((r, m) -> r.role().onAppendRequest(m)))
-                    .on(AppendResponse.class, run((r, m) -> r.role().onAppendResponse(m)))
-                    .on(Heartbeat.class, run((r, m) -> r.role().onHeartbeat(m)))
-                    .on(HeartbeatResponse.class, run((r, m) -> r.role().onHeartbeatResponse(m)))
-                    .on(InstallSnapshot.class, run((r, m) -> r.role().onInstallSnapshot(m)))
-                    .on(ForwardedProposal.class, run((r, m) -> r.role().onForwardedProposal(m)))
-                    .on(ReadIndexRequest.class, run((r, m) -> r.role().onReadIndexRequest(m)))
-                    .on(ReadIndexResponse.class, run((r, m) -> r.role().onReadIndexResponse(m)))
-                    .on(TimeoutNow.class, run((r, m) -> r.role().onTimeoutNow(m)))
-                    .build();
-
     private final Core core;
     private final Voting voting;
 
@@ -73,7 +53,21 @@ final class MessageHandler {
     }
 
     private void deliver(Message message) {
-        DELIVER.apply(this, message);
+        switch (message) {
+            case PreVoteRequest request -> voting.onPreVoteRequest(request);
+            case VoteRequest request -> voting.onVoteRequest(request);
+            case PreVoteResponse response -> role().onPreVoteResponse(response);
+            case VoteResponse response -> role().onVoteResponse(response);
+            case AppendRequest request -> role().onAppendRequest(request);
+            case AppendResponse response -> role().onAppendResponse(response);
+            case Heartbeat heartbeat -> role().onHeartbeat(heartbeat);
+            case HeartbeatResponse response -> role().onHeartbeatResponse(response);
+            case InstallSnapshot install -> role().onInstallSnapshot(install);
+            case ForwardedProposal proposal -> role().onForwardedProposal(proposal);
+            case ReadIndexRequest request -> role().onReadIndexRequest(request);
+            case ReadIndexResponse response -> role().onReadIndexResponse(response);
+            case TimeoutNow timeout -> role().onTimeoutNow(timeout);
+        }
     }
 
     /**

@@ -1,8 +1,5 @@
 package dev.akkad.raft;
 
-import static dev.akkad.base.Dispatch.run;
-
-import dev.akkad.base.Dispatch;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -23,33 +20,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Not thread-safe; the values that it returns are immutable.
  */
 public final class Raft {
-    private static final Dispatch<Raft, Input, Raft> STEP = Dispatch.<Raft, Input, Raft>over(Input.class)
-            .on(Input.Tick.class, run((r, i) -> r.core.tick()))
-            .on(Input.AdvanceElection.class, run((r, i) -> r.currentRole().onAdvanceElection(i.ticks())))
-            .on(Input.Loading.class, run((r, i) -> r.core.loading(i.isLoading())))
-            .on(Input.Receive.class, run((r, i) -> r.messages.receive(i.message())))
-            .on(Input.Propose.class, run((r, i) -> r.currentRole().onPropose(i.payloads())))
-            .on(Input.ProposeChange.class, run((r, i) -> r.currentRole().onProposeChange(i.change())))
-            .on(Input.ReadIndex.class, run((r, i) -> r.currentRole().onReadIndex(i.context())))
-            .on(Input.Persisted.class, run((r, i) -> r.core.onPersisted(i.sequence())))
-            .on(Input.TransferLeadership.class, run((r, i) -> r.currentRole().onTransferLeadership(i.to())))
-            .on(Input.Compact.class, run((r, i) -> r.core.compact(i.index())))
-            .on(Input.SnapshotSent.class, run((r, i) -> r.currentRole().onSnapshotSent(i.to(), i.delivered())))
-            .on(Input.Overflowed.class, run((r, i) -> r.core.overflowAfter = i.after()))
-            .on(Input.OverflowRead.class, run((r, i) -> r.currentRole().onOverflowRead(i)))
-            .on(Input.Unreachable.class, run((r, i) -> r.currentRole().onUnreachable(i.to())))
-            .on(Input.Suspect.class, run((r, i) -> r.core.suspicion.onReport(i)))
-            .on(Input.WriteBarrier.class, run((r, i) -> r.core.writeBarrier()))
-            .on(Input.SlowDisk.class, run((r, i) -> r.core.ahead.want(i.isSlow())))
-            .on(Input.Recovered.class, run((r, i) -> r.core.ahead.recovered(i.index())))
-            .on(Input.Sync.class, run((r, i) -> r.core.pair.sync(i.token())))
-            .on(Input.Note.class, run((r, i) -> r.core.pair.note(i.notes())))
-            .on(Input.TakeOver.class, run((r, i) -> r.core.pair.takeOver(i)))
-            .on(Input.StartChecked.class, run((r, i) -> r.core.pair.startChecked(i.changeIndex())))
-            .on(Input.ChangePair.class, run((r, i) -> r.core.pair.change(i)))
-            .on(Input.Campaign.class, run((r, i) -> r.campaign()))
-            .build();
-
     private final Core core;
     private final MessageHandler messages;
 
@@ -70,7 +40,32 @@ public final class Raft {
 
     /** Processes one input and returns everything that the caller must do as a result. */
     public Step step(Input input) {
-        STEP.apply(this, input);
+        switch (input) {
+            case Input.Tick _ -> core.tick();
+            case Input.AdvanceElection advance -> currentRole().onAdvanceElection(advance.ticks());
+            case Input.Loading loading -> core.loading(loading.isLoading());
+            case Input.Receive receive -> messages.receive(receive.message());
+            case Input.Propose propose -> currentRole().onPropose(propose.payloads());
+            case Input.ProposeChange propose -> currentRole().onProposeChange(propose.change());
+            case Input.ReadIndex read -> currentRole().onReadIndex(read.context());
+            case Input.Persisted persisted -> core.onPersisted(persisted.sequence());
+            case Input.TransferLeadership transfer -> currentRole().onTransferLeadership(transfer.to());
+            case Input.Compact compact -> core.compact(compact.index());
+            case Input.SnapshotSent sent -> currentRole().onSnapshotSent(sent.to(), sent.delivered());
+            case Input.Overflowed overflowed -> core.overflowAfter = overflowed.after();
+            case Input.OverflowRead read -> currentRole().onOverflowRead(read);
+            case Input.Unreachable unreachable -> currentRole().onUnreachable(unreachable.to());
+            case Input.Suspect report -> core.suspicion.onReport(report);
+            case Input.WriteBarrier _ -> core.writeBarrier();
+            case Input.SlowDisk disk -> core.ahead.want(disk.isSlow());
+            case Input.Recovered recovered -> core.ahead.recovered(recovered.index());
+            case Input.Sync sync -> core.pair.sync(sync.token());
+            case Input.Note note -> core.pair.note(note.notes());
+            case Input.TakeOver takeover -> core.pair.takeOver(takeover);
+            case Input.StartChecked checked -> core.pair.startChecked(checked.changeIndex());
+            case Input.ChangePair change -> core.pair.change(change);
+            case Input.Campaign _ -> campaign();
+        }
         return core.takeStep();
     }
 

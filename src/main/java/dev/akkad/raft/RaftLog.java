@@ -4,7 +4,6 @@ import static dev.akkad.base.Checks.check;
 import static dev.akkad.base.Checks.violation;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.base.Dispatch;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -25,17 +24,6 @@ import java.util.TreeMap;
  * <p>Invariant once complete: entries are contiguous from {@code baseIndex() + 1}, their terms never decrease.
  */
 public final class RaftLog {
-    private static final Dispatch<RaftLog, RaftEvent, RaftLog> FOLD = Dispatch.<RaftLog, RaftEvent, RaftLog>over(
-                    RaftEvent.class)
-            .on(RaftEvent.Bootstrapped.class, RaftLog::bootstrapped)
-            .on(RaftEvent.TermStarted.class, RaftLog::termStarted)
-            .on(RaftEvent.VoteCast.class, RaftLog::voteCast)
-            .on(RaftEvent.EntriesAppended.class, RaftLog::entriesAppended)
-            .on(RaftEvent.Committed.class, RaftLog::committed)
-            .on(RaftEvent.LogCompacted.class, RaftLog::logCompacted)
-            .on(RaftEvent.SnapshotInstalled.class, RaftLog::snapshotInstalled)
-            .build();
-
     private HardState hardState = HardState.INITIAL;
     private long baseIndex;
     private long baseTerm;
@@ -53,7 +41,15 @@ public final class RaftLog {
     private final NavigableMap<Long, Membership> configs = new TreeMap<>();
 
     public void apply(RaftEvent event) {
-        FOLD.apply(this, event);
+        switch (event) {
+            case RaftEvent.Bootstrapped founding -> bootstrapped(founding);
+            case RaftEvent.TermStarted started -> termStarted(started);
+            case RaftEvent.VoteCast vote -> voteCast(vote);
+            case RaftEvent.EntriesAppended appended -> entriesAppended(appended);
+            case RaftEvent.Committed commit -> committed(commit);
+            case RaftEvent.LogCompacted compacted -> logCompacted(compacted);
+            case RaftEvent.SnapshotInstalled installed -> snapshotInstalled(installed);
+        }
     }
 
     /** Fails unless the replayed events form a complete log: a base, and every entry from there to the end. */
@@ -236,7 +232,7 @@ public final class RaftLog {
         return anchored && baseKnown && entries.first() == baseIndex + 1;
     }
 
-    private RaftLog bootstrapped(RaftEvent.Bootstrapped event) {
+    private void bootstrapped(RaftEvent.Bootstrapped event) {
         check(
                 !baseKnown && entries.isEmpty(),
                 "bootstrapped twice: %s, but the base is %d with %s and the last index %d",
@@ -247,16 +243,14 @@ public final class RaftLog {
         rebase(0, 0, event.membership());
         anchored = true;
         rebuildConfigs();
-        return this;
     }
 
-    private RaftLog termStarted(RaftEvent.TermStarted event) {
+    private void termStarted(RaftEvent.TermStarted event) {
         check(event.term() > hardState.term(), "term %d after %d", event.term(), hardState.term());
         hardState = new HardState(event.term(), 0);
-        return this;
     }
 
-    private RaftLog voteCast(RaftEvent.VoteCast event) {
+    private void voteCast(RaftEvent.VoteCast event) {
         // TermStarted may have been dropped with the leading records, so a vote can be the first event of a term.
         check(event.term() >= hardState.term(), "vote of term %d in %d", event.term(), hardState.term());
         boolean free = event.term() > hardState.term() || hardState.votedFor() == 0;
@@ -267,10 +261,9 @@ public final class RaftLog {
                 event.candidate(),
                 hardState.votedFor());
         hardState = new HardState(event.term(), event.candidate());
-        return this;
     }
 
-    private RaftLog entriesAppended(RaftEvent.EntriesAppended event) {
+    private void entriesAppended(RaftEvent.EntriesAppended event) {
         barrier = ApplyBarrier.NONE;
         long from = event.entries().get(0).index();
         if (from >= entries.first() && from <= entries.last() + 1) {
@@ -291,18 +284,16 @@ public final class RaftLog {
             entries.add(entry);
             noteConfig(entry);
         }
-        return this;
     }
 
-    private RaftLog committed(RaftEvent.Committed event) {
+    private void committed(RaftEvent.Committed event) {
         committedIndex = Math.max(committedIndex, event.index());
         runsAhead = event.runsAhead();
         notes = event.notes().isEmpty() ? notes : event.notes();
         barrier = event.isBarrier() ? event.index() : ApplyBarrier.NONE;
-        return this;
     }
 
-    private RaftLog logCompacted(RaftEvent.LogCompacted event) {
+    private void logCompacted(RaftEvent.LogCompacted event) {
         long index = event.index();
         hardState = event.hardState();
         if (isComplete()) {
@@ -322,7 +313,7 @@ public final class RaftLog {
             entries.dropThrough(index);
             configs.headMap(index, true).clear();
             rebase(index, event.term(), event.membership());
-            return this;
+            return;
         }
         if (index > entries.last()) {
             entries.restart(index + 1);
@@ -332,17 +323,15 @@ public final class RaftLog {
         rebase(index, event.term(), event.membership());
         // The entries were replayed before their base, so their memberships can only be computed now.
         rebuildConfigs();
-        return this;
     }
 
-    private RaftLog snapshotInstalled(RaftEvent.SnapshotInstalled event) {
+    private void snapshotInstalled(RaftEvent.SnapshotInstalled event) {
         barrier = ApplyBarrier.NONE;
         entries.restart(event.index() + 1);
         hardState = event.hardState();
         anchored = true;
         rebase(event.index(), event.term(), event.membership());
         rebuildConfigs();
-        return this;
     }
 
     private void rebase(long index, long term, Membership base) {

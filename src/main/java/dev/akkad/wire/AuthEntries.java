@@ -1,7 +1,6 @@
 package dev.akkad.wire;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.base.Dispatch;
 import dev.akkad.machine.request.AuthRequest;
 import dev.akkad.wire.pb.authpb.UserAddOptions;
 import dev.akkad.wire.pb.etcdserverpb.AuthDisableRequest;
@@ -23,27 +22,23 @@ import org.jspecify.annotations.Nullable;
 
 /** Encodes and decodes changes of users and roles in log entries, which contain hashes and never passwords. */
 final class AuthEntries {
-    private static final Dispatch<InternalRaftRequest.Builder, AuthRequest.Change, InternalRaftRequest.Builder> INTO =
-            Dispatch.<InternalRaftRequest.Builder, AuthRequest.Change, InternalRaftRequest.Builder>over(
-                            AuthRequest.Change.class)
-                    .on(AuthRequest.Enable.class, (e, r) -> e.setAuthEnable(AuthEnableRequest.newBuilder()))
-                    .on(AuthRequest.Disable.class, (e, r) -> e.setAuthDisable(AuthDisableRequest.newBuilder()))
-                    .on(AuthRequest.Authenticate.class, (e, r) -> e.setAuthenticate(of(r)))
-                    .on(AuthRequest.UserAdd.class, (e, r) -> e.setAuthUserAdd(of(r)))
-                    .on(AuthRequest.UserDelete.class, (e, r) -> e.setAuthUserDelete(of(r)))
-                    .on(AuthRequest.UserChangePassword.class, (e, r) -> e.setAuthUserChangePassword(of(r)))
-                    .on(AuthRequest.UserGrantRole.class, (e, r) -> e.setAuthUserGrantRole(of(r)))
-                    .on(AuthRequest.UserRevokeRole.class, (e, r) -> e.setAuthUserRevokeRole(of(r)))
-                    .on(AuthRequest.RoleAdd.class, (e, r) -> e.setAuthRoleAdd(of(r)))
-                    .on(AuthRequest.RoleDelete.class, (e, r) -> e.setAuthRoleDelete(of(r)))
-                    .on(AuthRequest.RoleGrantPermission.class, (e, r) -> e.setAuthRoleGrantPermission(of(r)))
-                    .on(AuthRequest.RoleRevokePermission.class, (e, r) -> e.setAuthRoleRevokePermission(of(r)))
-                    .build();
-
     private AuthEntries() {}
 
     static InternalRaftRequest.Builder into(InternalRaftRequest.Builder entry, AuthRequest.Change change) {
-        return INTO.apply(entry, change);
+        return switch (change) {
+            case AuthRequest.Enable _ -> entry.setAuthEnable(AuthEnableRequest.newBuilder());
+            case AuthRequest.Disable _ -> entry.setAuthDisable(AuthDisableRequest.newBuilder());
+            case AuthRequest.Authenticate request -> entry.setAuthenticate(of(request));
+            case AuthRequest.UserAdd request -> entry.setAuthUserAdd(of(request));
+            case AuthRequest.UserDelete request -> entry.setAuthUserDelete(of(request));
+            case AuthRequest.UserChangePassword request -> entry.setAuthUserChangePassword(of(request));
+            case AuthRequest.UserGrantRole request -> entry.setAuthUserGrantRole(of(request));
+            case AuthRequest.UserRevokeRole request -> entry.setAuthUserRevokeRole(of(request));
+            case AuthRequest.RoleAdd request -> entry.setAuthRoleAdd(of(request));
+            case AuthRequest.RoleDelete request -> entry.setAuthRoleDelete(of(request));
+            case AuthRequest.RoleGrantPermission request -> entry.setAuthRoleGrantPermission(of(request));
+            case AuthRequest.RoleRevokePermission request -> entry.setAuthRoleRevokePermission(of(request));
+        };
     }
 
     private static InternalAuthenticateRequest of(AuthRequest.Authenticate request) {

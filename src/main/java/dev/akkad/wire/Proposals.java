@@ -1,6 +1,5 @@
 package dev.akkad.wire;
 
-import dev.akkad.base.Dispatch;
 import dev.akkad.machine.request.AuthRequest;
 import dev.akkad.machine.request.Downgrade;
 import dev.akkad.machine.request.Request;
@@ -28,55 +27,31 @@ final class Proposals {
     /** Stands for any number outside an enum; it only has to be decoded as unrecognized. */
     static final int UNRECOGNIZED_NUMBER = 99;
 
-    private static final Dispatch<InternalRaftRequest.Builder, Request, InternalRaftRequest.Builder> INTO =
-            Dispatch.<InternalRaftRequest.Builder, Request, InternalRaftRequest.Builder>over(Request.class)
-                    .on(Request.Range.class, (entry, range) -> entry.setRange(of(range)))
-                    .on(Request.Put.class, (entry, put) -> entry.setPut(of(put)))
-                    .on(Request.DeleteRange.class, (entry, delete) -> entry.setDeleteRange(of(delete)))
-                    .on(Request.Txn.class, (entry, txn) -> entry.setTxn(of(txn)))
-                    .on(Request.Missing.class, Proposals::refuseMissing)
-                    .on(Request.Compact.class, (entry, compact) -> entry.setCompaction(of(compact)))
-                    .on(Request.LeaseGrant.class, (entry, grant) -> entry.setLeaseGrant(of(grant)))
-                    .on(Request.LeaseRevoke.class, (entry, revoke) -> entry.setLeaseRevoke(of(revoke)))
-                    .on(Request.LeaseCheckpoint.class, CheckpointEntries::into)
-                    .on(Request.ReportBackup.class, CheckpointEntries::backupInto)
-                    .on(Request.Alarm.class, (entry, alarm) -> entry.setAlarm(of(alarm)))
-                    .onEach(AuthRequest.Change.class, AuthEntries::into)
-                    .onEach(AuthRequest.Query.class, (entry, query) -> refuseQuery(query))
-                    .onEach(StandbyRequest.Change.class, StandbyMessages::into)
-                    .on(StandbyRequest.Status.class, (entry, query) -> refuseQuery(query))
-                    .on(Request.PublishMember.class, (entry, member) -> entry.setClusterMemberAttrSet(of(member)))
-                    .on(
-                            Request.SetHistory.class,
-                            (entry, set) -> entry.setClusterMemberAttrSet(of(MetaEntries.of(set))))
-                    .on(
-                            Request.PauseAutopilot.class,
-                            (entry, pause) -> entry.setClusterMemberAttrSet(of(MetaEntries.of(pause))))
-                    .on(Request.SetClusterVersion.class, (entry, version) -> entry.setClusterVersionSet(of(version)))
-                    .on(Request.SetDowngrade.class, (entry, set) -> entry.setDowngradeInfoSet(of(set.downgrade())))
-                    .build();
-
-    private static final Dispatch<RequestOp.Builder, Request.Op, RequestOp.Builder> INTO_OP =
-            Dispatch.<RequestOp.Builder, Request.Op, RequestOp.Builder>over(Request.Op.class)
-                    .on(Request.Range.class, (op, range) -> op.setRequestRange(of(range)))
-                    .on(Request.Put.class, (op, put) -> op.setRequestPut(of(put)))
-                    .on(Request.DeleteRange.class, (op, delete) -> op.setRequestDeleteRange(of(delete)))
-                    .on(Request.Txn.class, (op, txn) -> op.setRequestTxn(of(txn)))
-                    .on(Request.Missing.class, (op, missing) -> op)
-                    .build();
-
     private Proposals() {}
 
     static InternalRaftRequest.Builder into(InternalRaftRequest.Builder entry, Request request) {
-        return INTO.apply(entry, request);
-    }
-
-    private static InternalRaftRequest.Builder refuseMissing(InternalRaftRequest.Builder entry, Request.Missing op) {
-        throw new IllegalArgumentException(op + " (expected: only inside a Txn)");
-    }
-
-    private static InternalRaftRequest.Builder refuseQuery(Request query) {
-        throw new IllegalArgumentException(query + " (expected: a change)");
+        return switch (request) {
+            case Request.Range range -> entry.setRange(of(range));
+            case Request.Put put -> entry.setPut(of(put));
+            case Request.DeleteRange delete -> entry.setDeleteRange(of(delete));
+            case Request.Txn txn -> entry.setTxn(of(txn));
+            case Request.Compact compact -> entry.setCompaction(of(compact));
+            case Request.LeaseGrant grant -> entry.setLeaseGrant(of(grant));
+            case Request.LeaseRevoke revoke -> entry.setLeaseRevoke(of(revoke));
+            case Request.LeaseCheckpoint checkpoint -> CheckpointEntries.into(entry, checkpoint);
+            case Request.ReportBackup report -> CheckpointEntries.backupInto(entry, report);
+            case Request.Alarm alarm -> entry.setAlarm(of(alarm));
+            case AuthRequest.Change change -> AuthEntries.into(entry, change);
+            case StandbyRequest.Change change -> StandbyMessages.into(entry, change);
+            case Request.PublishMember member -> entry.setClusterMemberAttrSet(of(member));
+            case Request.SetHistory set -> entry.setClusterMemberAttrSet(of(MetaEntries.of(set)));
+            case Request.PauseAutopilot pause -> entry.setClusterMemberAttrSet(of(MetaEntries.of(pause)));
+            case Request.SetClusterVersion version -> entry.setClusterVersionSet(of(version));
+            case Request.SetDowngrade set -> entry.setDowngradeInfoSet(of(set.downgrade()));
+            case Request.Missing _ -> throw new IllegalArgumentException(request + " (expected: only inside a Txn)");
+            case AuthRequest.Query _, StandbyRequest.Status _ ->
+                throw new IllegalArgumentException(request + " (expected: a change)");
+        };
     }
 
     private static RangeRequest of(Request.Range range) {
@@ -129,9 +104,18 @@ final class Proposals {
     }
 
     static List<RequestOp> ops(List<Request.Op> ops) {
-        return ops.stream()
-                .map(op -> INTO_OP.apply(RequestOp.newBuilder(), op).build())
-                .toList();
+        return ops.stream().map(Proposals::op).toList();
+    }
+
+    private static RequestOp op(Request.Op op) {
+        RequestOp.Builder builder = RequestOp.newBuilder();
+        return switch (op) {
+            case Request.Range range -> builder.setRequestRange(of(range)).build();
+            case Request.Put put -> builder.setRequestPut(of(put)).build();
+            case Request.DeleteRange delete -> builder.setRequestDeleteRange(of(delete)).build();
+            case Request.Txn txn -> builder.setRequestTxn(of(txn)).build();
+            case Request.Missing _ -> builder.build();
+        };
     }
 
     private static Compare of(Request.Compare compare) {

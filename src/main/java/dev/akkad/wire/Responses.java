@@ -2,7 +2,6 @@ package dev.akkad.wire;
 
 import com.google.protobuf.MessageLite;
 import dev.akkad.base.Bytes;
-import dev.akkad.base.Dispatch;
 import dev.akkad.machine.request.Response;
 import dev.akkad.mvcc.KeyValue;
 import dev.akkad.wire.pb.etcdserverpb.AlarmMember;
@@ -28,27 +27,6 @@ import dev.akkad.wire.pb.etcdserverpb.TxnResponse;
  * op inside a transaction carries only its revision, and a nested transaction has an empty header.
  */
 public final class Responses {
-    private static final Dispatch<ResponseHeader, Response, MessageLite> OF =
-            Dispatch.<ResponseHeader, Response, MessageLite>over(Response.class)
-                    .on(Response.Range.class, Responses::range)
-                    .on(Response.Put.class, Responses::put)
-                    .on(Response.DeleteRange.class, Responses::deleteRange)
-                    .on(Response.Txn.class, Responses::txn)
-                    .on(Response.Compact.class, (header, r) -> compaction(header))
-                    .on(Response.LeaseGrant.class, Responses::leaseGrant)
-                    .on(Response.LeaseRevoke.class, (header, r) -> leaseRevoke(header))
-                    .on(Response.LeaseKeepAlive.class, Responses::leaseKeepAlive)
-                    .on(Response.LeaseTimeToLive.class, Responses::leaseTimeToLive)
-                    .on(Response.LeaseLeases.class, Responses::leaseLeases)
-                    .on(Response.Alarm.class, Responses::alarm)
-                    .on(Response.HashKv.class, Responses::hashKv)
-                    .on(Response.Hash.class, Responses::hash)
-                    .on(Response.Standby.class, StandbyMessages::status)
-                    .onEach(Response.Auth.class, (header, r) -> header)
-                    .on(Response.Members.class, (header, r) -> header)
-                    .on(Response.Done.class, (header, r) -> header)
-                    .build();
-
     private Responses() {}
 
     /**
@@ -60,7 +38,23 @@ public final class Responses {
     }
 
     static MessageLite of(ResponseHeader header, Response response) {
-        return OF.apply(header, response);
+        return switch (response) {
+            case Response.Range range -> range(header, range);
+            case Response.Put put -> put(header, put);
+            case Response.DeleteRange delete -> deleteRange(header, delete);
+            case Response.Txn txn -> txn(header, txn);
+            case Response.Compact _ -> compaction(header);
+            case Response.LeaseGrant grant -> leaseGrant(header, grant);
+            case Response.LeaseRevoke _ -> leaseRevoke(header);
+            case Response.LeaseKeepAlive renewal -> leaseKeepAlive(header, renewal);
+            case Response.LeaseTimeToLive lease -> leaseTimeToLive(header, lease);
+            case Response.LeaseLeases leases -> leaseLeases(header, leases);
+            case Response.Alarm alarm -> alarm(header, alarm);
+            case Response.HashKv hash -> hashKv(header, hash);
+            case Response.Hash hash -> hash(header, hash);
+            case Response.Standby standby -> StandbyMessages.status(header, standby);
+            case Response.Auth _, Response.Members _, Response.Done _ -> header;
+        };
     }
 
     public static AlarmMember alarmMember(Response.AlarmMember alarm) {

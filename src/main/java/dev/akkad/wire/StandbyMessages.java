@@ -7,7 +7,6 @@ import dev.akkad.auth.Accounts;
 import dev.akkad.auth.Role;
 import dev.akkad.auth.User;
 import dev.akkad.base.Checks;
-import dev.akkad.base.Dispatch;
 import dev.akkad.lease.Leases;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
@@ -33,27 +32,25 @@ public final class StandbyMessages {
     /** Of {@code InternalRaftRequest}. etcd's schema has no such field, so it is written as an unknown one. */
     static final int ENTRY_FIELD = 20_000;
 
-    private static final Dispatch<StandbyChange.Builder, StandbyRequest.Change, StandbyChange.Builder> INTO =
-            Dispatch.<StandbyChange.Builder, StandbyRequest.Change, StandbyChange.Builder>over(
-                            StandbyRequest.Change.class)
-                    .on(StandbyRequest.Transition.class, (change, transition) -> change.setTransition(of(transition)))
-                    .on(StandbyRequest.Replay.class, (change, replay) -> change.setReplay(of(replay)))
-                    .on(
-                            StandbyRequest.CopyCompaction.class,
-                            (change, copy) -> change.setCompactRevision(copy.revision()))
-                    .on(StandbyRequest.CopyAccounts.class, (change, copy) -> change.setAccounts(of(copy.accounts())))
-                    .build();
-
     private StandbyMessages() {}
 
     static InternalRaftRequest.Builder into(InternalRaftRequest.Builder entry, StandbyRequest.Change change) {
-        StandbyChange message = INTO.apply(StandbyChange.newBuilder().setStateId(change.stateId()), change)
-                .build();
         UnknownFieldSet.Field field = UnknownFieldSet.Field.newBuilder()
-                .addLengthDelimited(message.toByteString())
+                .addLengthDelimited(of(change).toByteString())
                 .build();
         return entry.setUnknownFields(
                 UnknownFieldSet.newBuilder().addField(ENTRY_FIELD, field).build());
+    }
+
+    private static StandbyChange of(StandbyRequest.Change change) {
+        StandbyChange.Builder builder = StandbyChange.newBuilder().setStateId(change.stateId());
+        switch (change) {
+            case StandbyRequest.Transition transition -> builder.setTransition(of(transition));
+            case StandbyRequest.Replay replay -> builder.setReplay(of(replay));
+            case StandbyRequest.CopyCompaction copy -> builder.setCompactRevision(copy.revision());
+            case StandbyRequest.CopyAccounts copy -> builder.setAccounts(of(copy.accounts()));
+        }
+        return builder.build();
     }
 
     /** Null if the entry is of another kind. */

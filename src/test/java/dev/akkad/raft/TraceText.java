@@ -1,6 +1,5 @@
 package dev.akkad.raft;
 
-import dev.akkad.base.Dispatch;
 import dev.akkad.raft.Message.AppendRequest;
 import dev.akkad.raft.Message.AppendResponse;
 import dev.akkad.raft.Message.ForwardedProposal;
@@ -20,49 +19,6 @@ import java.util.stream.Collectors;
 
 /** A readable trace: one line per fact. Entries and log ends are written {@code term/index}. */
 final class TraceText {
-    private static final Dispatch<String, Message, String> MESSAGE = Dispatch.<String, Message, String>over(
-                    Message.class)
-            .on(PreVoteRequest.class, (s, m) -> "PreVote last=" + m.lastTerm() + "/" + m.lastIndex())
-            .on(PreVoteResponse.class, (s, m) -> m.granted() ? "PreVote granted" : "PreVote refused")
-            .on(
-                    VoteRequest.class,
-                    (s, m) -> "Vote last=" + m.lastTerm() + "/" + m.lastIndex() + (m.transfer() ? " transfer" : ""))
-            .on(VoteResponse.class, (s, m) -> m.granted() ? "Vote granted" : "Vote refused")
-            .on(
-                    AppendRequest.class,
-                    (s, m) -> "Append prev=" + m.prevTerm() + "/" + m.prevIndex() + " commit=" + m.commit()
-                            + " entries=" + entries(m.entries()))
-            .on(
-                    AppendResponse.class,
-                    (s, m) -> m.success()
-                            ? "Append matches to " + m.index()
-                            : "Append refused at " + m.index() + " hint=" + m.hintTerm() + "/" + m.hintIndex())
-            .on(Heartbeat.class, (s, m) -> "Heartbeat commit=" + m.commit() + " round=" + m.round())
-            .on(HeartbeatResponse.class, (s, m) -> "Heartbeat answered round=" + m.round())
-            .on(
-                    InstallSnapshot.class,
-                    (s, m) -> "Snapshot " + m.snapshotTerm() + "/" + m.index() + " " + of(m.membership()))
-            .on(ForwardedProposal.class, (s, m) -> "Proposal of " + m.payloads().size())
-            .on(ReadIndexRequest.class, (s, m) -> "ReadIndex " + m.context())
-            .on(ReadIndexResponse.class, (s, m) -> "ReadIndex " + m.context() + " at " + m.index())
-            .on(TimeoutNow.class, (s, m) -> "TimeoutNow")
-            .build();
-
-    private static final Dispatch<String, RaftEvent, String> EVENT = Dispatch.<String, RaftEvent, String>over(
-                    RaftEvent.class)
-            .on(RaftEvent.Bootstrapped.class, (s, e) -> "founders " + of(e.membership()))
-            .on(RaftEvent.TermStarted.class, (s, e) -> "term " + e.term())
-            .on(RaftEvent.VoteCast.class, (s, e) -> "vote for " + e.candidate())
-            .on(RaftEvent.EntriesAppended.class, (s, e) -> "entries " + entries(e.entries()))
-            .on(
-                    RaftEvent.Committed.class,
-                    (s, e) -> (e.isBarrier() ? "barrier at " : "change committed at ") + e.index())
-            .on(RaftEvent.LogCompacted.class, (s, e) -> "compaction to " + e.term() + "/" + e.index())
-            .on(
-                    RaftEvent.SnapshotInstalled.class,
-                    (s, e) -> "snapshot " + e.term() + "/" + e.index() + " " + of(e.membership()))
-            .build();
-
     private TraceText() {}
 
     static List<String> lines(Raft raft, RoleName roleBefore, long termBefore, Step step, List<Entry> released) {
@@ -70,7 +26,7 @@ final class TraceText {
         if (raft.role() != roleBefore || raft.term() != termBefore) {
             lines.add(raft.id() + " is " + raft.role() + " in term " + raft.term());
         }
-        step.events().forEach(event -> lines.add(raft.id() + " writes " + EVENT.apply("", event)));
+        step.events().forEach(event -> lines.add(raft.id() + " writes " + of(event)));
         if (!released.isEmpty()) {
             lines.add(raft.id() + " applies " + entries(released));
         }
@@ -82,7 +38,42 @@ final class TraceText {
     }
 
     static String of(Message message) {
-        return message.from() + "→" + message.to() + " term=" + message.term() + " " + MESSAGE.apply("", message);
+        return message.from() + "→" + message.to() + " term=" + message.term() + " " + body(message);
+    }
+
+    private static String body(Message message) {
+        return switch (message) {
+            case PreVoteRequest m -> "PreVote last=" + m.lastTerm() + "/" + m.lastIndex();
+            case PreVoteResponse m -> m.granted() ? "PreVote granted" : "PreVote refused";
+            case VoteRequest m -> "Vote last=" + m.lastTerm() + "/" + m.lastIndex() + (m.transfer() ? " transfer" : "");
+            case VoteResponse m -> m.granted() ? "Vote granted" : "Vote refused";
+            case AppendRequest m ->
+                "Append prev=" + m.prevTerm() + "/" + m.prevIndex() + " commit=" + m.commit() + " entries="
+                        + entries(m.entries());
+            case AppendResponse m ->
+                m.success()
+                        ? "Append matches to " + m.index()
+                        : "Append refused at " + m.index() + " hint=" + m.hintTerm() + "/" + m.hintIndex();
+            case Heartbeat m -> "Heartbeat commit=" + m.commit() + " round=" + m.round();
+            case HeartbeatResponse m -> "Heartbeat answered round=" + m.round();
+            case InstallSnapshot m -> "Snapshot " + m.snapshotTerm() + "/" + m.index() + " " + of(m.membership());
+            case ForwardedProposal m -> "Proposal of " + m.payloads().size();
+            case ReadIndexRequest m -> "ReadIndex " + m.context();
+            case ReadIndexResponse m -> "ReadIndex " + m.context() + " at " + m.index();
+            case TimeoutNow _ -> "TimeoutNow";
+        };
+    }
+
+    private static String of(RaftEvent event) {
+        return switch (event) {
+            case RaftEvent.Bootstrapped e -> "founders " + of(e.membership());
+            case RaftEvent.TermStarted e -> "term " + e.term();
+            case RaftEvent.VoteCast e -> "vote for " + e.candidate();
+            case RaftEvent.EntriesAppended e -> "entries " + entries(e.entries());
+            case RaftEvent.Committed e -> (e.isBarrier() ? "barrier at " : "change committed at ") + e.index();
+            case RaftEvent.LogCompacted e -> "compaction to " + e.term() + "/" + e.index();
+            case RaftEvent.SnapshotInstalled e -> "snapshot " + e.term() + "/" + e.index() + " " + of(e.membership());
+        };
     }
 
     private static String of(Step.Signal signal) {

@@ -1,6 +1,5 @@
 package dev.akkad.member.consensus;
 
-import dev.akkad.base.Dispatch;
 import dev.akkad.base.LogThrottle;
 import dev.akkad.member.time.Clock;
 import dev.akkad.raft.ElectionLoss;
@@ -23,23 +22,6 @@ final class ElectionLog {
     static final int LINES_MAX = 60;
 
     private static final Logger LOG = LoggerFactory.getLogger(ElectionLog.class);
-
-    private static final Dispatch<Step.VoteRefused, VoteRefusal, String> REFUSALS =
-            Dispatch.<Step.VoteRefused, VoteRefusal, String>over(VoteRefusal.class)
-                    .on(VoteRefusal.StaleTerm.class, (vote, r) -> "this member is already at term " + r.currentTerm())
-                    .on(VoteRefusal.LeaderKnown.class, (vote, r) -> hex(r.leader()) + " is still the leader")
-                    .on(VoteRefusal.AlreadyVoted.class, (vote, r) -> "already voted for " + hex(r.votedFor()))
-                    .on(VoteRefusal.LogBehind.class, (vote, r) -> describe(r))
-                    .build();
-
-    private static final Dispatch<Step.ElectionLost, ElectionLoss, String> LOSSES =
-            Dispatch.<Step.ElectionLost, ElectionLoss, String>over(ElectionLoss.class)
-                    .on(ElectionLoss.Refused.class, (lost, r) -> "too many voters refused")
-                    .on(ElectionLoss.TimedOut.class, (lost, r) -> "no quorum within the election timeout")
-                    .on(ElectionLoss.OtherLeader.class, (lost, r) -> hex(r.leader()) + " leads term " + r.term())
-                    .on(ElectionLoss.HigherTerm.class, (lost, r) -> hex(r.member()) + " is at term " + r.term())
-                    .on(ElectionLoss.VotedForOther.class, (lost, r) -> "voted for " + hex(r.candidate()))
-                    .build();
 
     private final Clock clock;
     private final LogThrottle repeats = new LogThrottle(1, PERIOD.toMillis());
@@ -64,7 +46,7 @@ final class ElectionLog {
                     vote.preVote() ? "pre-vote" : "vote",
                     hex(vote.candidate()),
                     vote.term(),
-                    REFUSALS.apply(vote, vote.reason()));
+                    describe(vote.reason()));
         } else if (notice instanceof Step.LeaderSuspected suspected) {
             line.log(
                     "suspecting leader {} of term {}: its connections have closed, and a new one is refused",
@@ -75,7 +57,7 @@ final class ElectionLog {
                     "lost {} for term {}: {} (quorum {}, granted {}, refused {}, no answer {})",
                     lost.preVote() ? "pre-vote" : "election",
                     lost.term(),
-                    LOSSES.apply(lost, lost.reason()),
+                    describe(lost.reason()),
                     lost.quorum(),
                     hex(lost.granted()),
                     hex(lost.refused()),
@@ -83,9 +65,25 @@ final class ElectionLog {
         }
     }
 
-    private static String describe(VoteRefusal.LogBehind log) {
-        return "its log (term " + log.candidateLastTerm() + ", index " + log.candidateLastIndex()
-                + ") is behind this member's (term " + log.lastTerm() + ", index " + log.lastIndex() + ")";
+    private static String describe(VoteRefusal refusal) {
+        return switch (refusal) {
+            case VoteRefusal.StaleTerm stale -> "this member is already at term " + stale.currentTerm();
+            case VoteRefusal.LeaderKnown known -> hex(known.leader()) + " is still the leader";
+            case VoteRefusal.AlreadyVoted voted -> "already voted for " + hex(voted.votedFor());
+            case VoteRefusal.LogBehind log ->
+                "its log (term " + log.candidateLastTerm() + ", index " + log.candidateLastIndex()
+                        + ") is behind this member's (term " + log.lastTerm() + ", index " + log.lastIndex() + ")";
+        };
+    }
+
+    private static String describe(ElectionLoss loss) {
+        return switch (loss) {
+            case ElectionLoss.Refused _ -> "too many voters refused";
+            case ElectionLoss.TimedOut _ -> "no quorum within the election timeout";
+            case ElectionLoss.OtherLeader other -> hex(other.leader()) + " leads term " + other.term();
+            case ElectionLoss.HigherTerm higher -> hex(higher.member()) + " is at term " + higher.term();
+            case ElectionLoss.VotedForOther voted -> "voted for " + hex(voted.candidate());
+        };
     }
 
     private static List<String> hex(List<Long> ids) {

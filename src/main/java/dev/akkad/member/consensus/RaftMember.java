@@ -1,6 +1,5 @@
 package dev.akkad.member.consensus;
 
-import static dev.akkad.base.Dispatch.run;
 import static dev.akkad.member.meter.Drops.Reason.LEADER_TRANSFER;
 
 import akka.actor.typed.ActorRef;
@@ -13,7 +12,6 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
-import dev.akkad.base.Dispatch;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Response;
 import dev.akkad.member.auth.Identities;
@@ -81,21 +79,6 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
     }
 
     record FromJournal(JournalReply reply) implements RaftCommand.Internal {}
-
-    private static final Dispatch<RaftMember, Step.Signal, RaftMember> SIGNALS =
-            Dispatch.<RaftMember, Step.Signal, RaftMember>over(Step.Signal.class)
-                    .on(Step.ProposalsDropped.class, run((raft, it) -> raft.lostProposals.putBack(it.payloads())))
-                    .on(Step.ForwardDropped.class, run((raft, full) -> raft.env.dropped(LEADER_TRANSFER, full.from())))
-                    .on(Step.ChangeDropped.class, run((raft, dropped) -> raft.changes.dropped(dropped.change())))
-                    .on(Step.SnapshotNeeded.class, run((raft, needed) -> raft.senders.start(needed.to())))
-                    .on(Step.OverflowNeeded.class, run((raft, needed) -> raft.senders.read(needed)))
-                    .on(Step.SnapshotAccepted.class, run((raft, it) -> raft.keyspace.snapshotAccepted(it.index())))
-                    .on(Step.ReadDropped.class, run((raft, dropped) -> raft.rounds.dropped(dropped.context())))
-                    .on(Step.LeadershipYielded.class, run((raft, yielded) -> raft.leadership.yielded(yielded.to())))
-                    .on(Step.YieldedWhileLoading.class, run((raft, yielded) -> raft.leadership.loading(yielded.to())))
-                    .on(Step.Diverged.class, run((raft, diverged) -> raft.logLoss.diverged(diverged)))
-                    .onEach(Step.ElectionNotice.class, run((raft, notice) -> raft.elections.log(notice)))
-                    .build();
 
     /** The state that this actor shares with others, and that outlives it. */
     public record Shared(
@@ -292,7 +275,23 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
             }
         }
         for (Step.Signal signal : step.signals()) {
-            SIGNALS.apply(this, signal);
+            passOn(signal);
+        }
+    }
+
+    private void passOn(Step.Signal signal) {
+        switch (signal) {
+            case Step.ProposalsDropped dropped -> lostProposals.putBack(dropped.payloads());
+            case Step.ForwardDropped dropped -> env.dropped(LEADER_TRANSFER, dropped.from());
+            case Step.ChangeDropped dropped -> changes.dropped(dropped.change());
+            case Step.SnapshotNeeded needed -> senders.start(needed.to());
+            case Step.OverflowNeeded needed -> senders.read(needed);
+            case Step.SnapshotAccepted accepted -> keyspace.snapshotAccepted(accepted.index());
+            case Step.ReadDropped dropped -> rounds.dropped(dropped.context());
+            case Step.LeadershipYielded yielded -> leadership.yielded(yielded.to());
+            case Step.YieldedWhileLoading yielded -> leadership.loading(yielded.to());
+            case Step.Diverged diverged -> logLoss.diverged(diverged);
+            case Step.ElectionNotice notice -> elections.log(notice);
         }
     }
 

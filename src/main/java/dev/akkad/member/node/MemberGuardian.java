@@ -9,7 +9,6 @@ import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
-import dev.akkad.base.Dispatch;
 import dev.akkad.base.HeapTooSmallException;
 import dev.akkad.lineage.Lineage;
 import dev.akkad.machine.request.MemberRecord;
@@ -72,7 +71,6 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -108,47 +106,6 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
             implements GuardianCommand.Internal {}
 
     private record RetryAdoption(long index) implements GuardianCommand.Internal {}
-
-    /** What to do with a message, given its sender. */
-    private static final Dispatch<MemberGuardian, PeerMessage, LongConsumer> PEER_MESSAGES =
-            Dispatch.<MemberGuardian, PeerMessage, LongConsumer>over(PeerMessage.class)
-                    .on(
-                            PeerMessage.SnapshotChunk.class,
-                            (g, m) -> from -> g.snapshots.tell(new SnapshotReceiverCommand.Chunk(from, m)))
-                    .on(
-                            PeerMessage.SnapshotAck.class,
-                            (g, m) -> from -> g.raft.tell(new RaftCommand.SnapshotAcked(from, m)))
-                    .on(PeerMessage.AmIKnown.class, (g, m) -> from -> g.answerAmIKnown(from))
-                    .on(
-                            PeerMessage.YouAreKnown.class,
-                            (g, m) -> from -> g.raft.tell(new RaftCommand.PeerKnows(from, m.started())))
-                    .on(PeerMessage.YouAreRemoved.class, (g, m) -> from -> g.departure.leave(true))
-                    .on(PeerMessage.RemovedByForce.class, (g, m) -> from -> g.onForcedRemoval(from, m))
-                    .on(
-                            PeerMessage.ChangeAsked.class,
-                            (g, m) -> from -> g.raft.tell(new RaftCommand.AskChange(from, m)))
-                    .on(
-                            PeerMessage.ChangeRefused.class,
-                            (g, m) -> from -> g.forwarder.tell(new ForwarderCommand.Refused(m)))
-                    .on(
-                            PeerMessage.HashQuestion.class,
-                            (g, m) -> from -> g.checks.tell(new CheckCommand.Asked(from, m)))
-                    .on(
-                            PeerMessage.HashAnswer.class,
-                            (g, m) -> from -> g.checks.tell(new CheckCommand.Answered(from, m)))
-                    .on(PeerMessage.ReportRequest.class, (g, m) -> from -> g.reports.onLinkRequest(from))
-                    .on(PeerMessage.ReportResponse.class, (g, m) -> from -> g.reports.onReport(from, m.report()))
-                    .on(PeerMessage.OfPair.class, (g, m) -> from -> g.toPair(from, m))
-                    .on(PeerMessage.KeepAliveRequest.class, MemberGuardian::toLeases)
-                    .on(PeerMessage.KeepAliveResponse.class, MemberGuardian::toLeases)
-                    .on(PeerMessage.TimeToLiveRequest.class, MemberGuardian::toLeases)
-                    .on(PeerMessage.TimeToLiveResponse.class, MemberGuardian::toLeases)
-                    .on(PeerMessage.LeaseCallRefused.class, MemberGuardian::toLeases)
-                    .on(PeerMessage.LeaseOrderRequest.class, MemberGuardian::toLeases)
-                    .on(PeerMessage.LeaseOrderResponse.class, MemberGuardian::toLeases)
-                    .on(PeerMessage.RaftBatch.class, MemberGuardian::takenByRouter)
-                    .on(PeerMessage.RoundTrip.class, MemberGuardian::takenByRouter)
-                    .build();
 
     private final MemberContext member;
     private final MemberEnvironment env;
@@ -494,16 +451,32 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
     }
 
     private Behavior<GuardianCommand> onFromPeer(FromPeer peer) {
-        PEER_MESSAGES.apply(this, peer.message()).accept(peer.from());
+        long from = peer.from();
+        switch (peer.message()) {
+            case PeerMessage.SnapshotChunk chunk -> snapshots.tell(new SnapshotReceiverCommand.Chunk(from, chunk));
+            case PeerMessage.SnapshotAck ack -> raft.tell(new RaftCommand.SnapshotAcked(from, ack));
+            case PeerMessage.AmIKnown _ -> answerAmIKnown(from);
+            case PeerMessage.YouAreKnown known -> raft.tell(new RaftCommand.PeerKnows(from, known.started()));
+            case PeerMessage.YouAreRemoved _ -> departure.leave(true);
+            case PeerMessage.RemovedByForce notice -> onForcedRemoval(from, notice);
+            case PeerMessage.ChangeAsked asked -> raft.tell(new RaftCommand.AskChange(from, asked));
+            case PeerMessage.ChangeRefused refused -> forwarder.tell(new ForwarderCommand.Refused(refused));
+            case PeerMessage.HashQuestion question -> checks.tell(new CheckCommand.Asked(from, question));
+            case PeerMessage.HashAnswer answer -> checks.tell(new CheckCommand.Answered(from, answer));
+            case PeerMessage.ReportRequest _ -> reports.onLinkRequest(from);
+            case PeerMessage.ReportResponse response -> reports.onReport(from, response.report());
+            case PeerMessage.OfPair message -> toPair(from, message);
+            case PeerMessage.KeepAliveRequest _,
+                    PeerMessage.KeepAliveResponse _,
+                    PeerMessage.TimeToLiveRequest _,
+                    PeerMessage.TimeToLiveResponse _,
+                    PeerMessage.LeaseCallRefused _,
+                    PeerMessage.LeaseOrderRequest _,
+                    PeerMessage.LeaseOrderResponse _ -> leases.tell(new LeaseCommand.FromPeer(from, peer.message()));
+            // The router takes these before they get here.
+            case PeerMessage.RaftBatch _, PeerMessage.RoundTrip _ -> throw new AssertionError(peer.message());
+        }
         return this;
-    }
-
-    private LongConsumer toLeases(PeerMessage message) {
-        return from -> leases.tell(new LeaseCommand.FromPeer(from, message));
-    }
-
-    private LongConsumer takenByRouter(PeerMessage message) {
-        throw new AssertionError(message);
     }
 
     private void onForcedRemoval(long from, PeerMessage.RemovedByForce notice) {

@@ -1,8 +1,5 @@
 package dev.akkad.member.watch;
 
-import static dev.akkad.base.Dispatch.run;
-
-import dev.akkad.base.Dispatch;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.member.WatchListener.WatchResponse;
 import dev.akkad.member.watch.SessionCommand.AddCredit;
@@ -41,23 +38,6 @@ final class SessionState {
 
     /** With more unsent responses to requests than this, the client is not reading, and the stream fails. */
     static final int ANSWERS_MAX = 100_000;
-
-    private static final Dispatch<SessionState, SessionCommand, SessionState> HANDLE =
-            Dispatch.<SessionState, SessionCommand, SessionState>over(SessionCommand.class)
-                    .on(Create.class, run((state, it) -> state.requests.create(it.create(), it.permit())))
-                    .on(Cancel.class, run((state, it) -> state.requests.cancel(it.watchId())))
-                    .on(RequestProgress.class, run((state, it) -> state.requests.requestProgress()))
-                    .on(ProgressDue.class, run((state, it) -> state.requests.progressDue()))
-                    .on(AddCredit.class, run((state, it) -> state.outbox.addCredit(it.responses())))
-                    .on(Recheck.class, run((state, it) -> state.feed.recheck()))
-                    .on(RetryDue.class, run((state, it) -> state.feed.retry()))
-                    .on(HistoryRead.class, run((state, it) -> state.feed.onHistoryRead(it)))
-                    .on(HubStarted.class, run((state, it) -> state.feed.onHubStarted(it)))
-                    .onEach(HubReply.class, SessionState::onHubReply)
-                    .on(Describe.class, run(SessionState::onDescribe))
-                    .on(Close.class, run((state, it) -> state.end(null)))
-                    .on(Fail.class, run((state, it) -> state.end(it.error())))
-                    .build();
 
     private final Outbox outbox;
     private final SessionPorts ports;
@@ -122,14 +102,32 @@ final class SessionState {
     private void carryOut(SessionCommand command) {
         handled = null;
         if (!ended) {
-            HANDLE.apply(this, command);
+            route(command);
             handled = command instanceof HubReply || command instanceof HistoryRead ? null : command;
         }
     }
 
-    private SessionState onHubReply(HubReply reply) {
+    private void route(SessionCommand command) {
+        switch (command) {
+            case Create create -> requests.create(create.create(), create.permit());
+            case Cancel cancel -> requests.cancel(cancel.watchId());
+            case RequestProgress _ -> requests.requestProgress();
+            case ProgressDue _ -> requests.progressDue();
+            case AddCredit credit -> outbox.addCredit(credit.responses());
+            case Recheck _ -> feed.recheck();
+            case RetryDue _ -> feed.retry();
+            case HistoryRead read -> feed.onHistoryRead(read);
+            case HubStarted started -> feed.onHubStarted(started);
+            case HubReply reply -> onHubReply(reply);
+            case Describe describe -> onDescribe(describe);
+            case Close _ -> end(null);
+            case Fail fail -> end(fail.error());
+        }
+    }
+
+    private void onHubReply(HubReply reply) {
         if (!hub.isCurrent(reply.hub())) {
-            return this;
+            return;
         }
         if (reply instanceof HubReply.EventsPublished published) {
             feed.onEventsPublished(published);
@@ -143,7 +141,6 @@ final class SessionState {
             hub.onRevisionRead(read);
         }
         hub.reached(reply.revision());
-        return this;
     }
 
     private void onDescribe(Describe command) {

@@ -1,7 +1,6 @@
 package dev.akkad.member.watch;
 
 import dev.akkad.base.Checks;
-import dev.akkad.base.Dispatch;
 import dev.akkad.heap.HeapPlan;
 import dev.akkad.member.meter.WatchMeters;
 import dev.akkad.mvcc.Event;
@@ -12,7 +11,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Queue;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
@@ -35,16 +33,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Invariant: a session receives revision R only after the spans of all events up to R of its registered watchers.
  */
 public final class WatchHub {
-    private static final Dispatch<WatchHub, HubCommand, Optional<HubReply>> HANDLE =
-            Dispatch.<WatchHub, HubCommand, Optional<HubReply>>over(HubCommand.class)
-                    .on(HubCommand.Join.class, WatchHub::onJoin)
-                    .on(HubCommand.Leave.class, WatchHub::onLeave)
-                    .on(HubCommand.ReadRevision.class, WatchHub::onReadRevision)
-                    .on(HubCommand.Acknowledge.class, WatchHub::onAcknowledge)
-                    .on(HubCommand.Hold.class, WatchHub::onHold)
-                    .on(HubCommand.Close.class, WatchHub::onClose)
-                    .build();
-
     /** A watcher that wants more events of a large revision reads them from history, and leaves the room to others. */
     private static final int LARGE_EVENTS_MAX = 1024;
 
@@ -315,7 +303,15 @@ public final class WatchHub {
             session.isHeld = false;
             sessions.tellUntold(session, currentRevision);
         }
-        HANDLE.apply(this, command).ifPresent(reply -> tell(command.session(), reply));
+        switch (command) {
+            case HubCommand.Join join -> tell(join.session(), onJoin(join));
+            case HubCommand.Leave leave -> onLeave(leave);
+            case HubCommand.ReadRevision read ->
+                tell(read.session(), new HubReply.RevisionRead(token, currentRevision, read.correlation()));
+            case HubCommand.Acknowledge acknowledge -> onAcknowledge(acknowledge);
+            case HubCommand.Hold hold -> onHold(hold);
+            case HubCommand.Close close -> onClose(close);
+        }
         sessions.overrunDropped(currentRevision);
         count();
     }
@@ -329,11 +325,11 @@ public final class WatchHub {
         }
     }
 
-    private Optional<HubReply> onJoin(HubCommand.Join join) {
+    private HubReply onJoin(HubCommand.Join join) {
         joins++;
         boolean hasMissed = mayHaveMissed(join);
         if (hasMissed && !loadMissed(join)) {
-            return Optional.of(new HubReply.Behind(token, currentRevision, join.ticket(), compactRevision));
+            return new HubReply.Behind(token, currentRevision, join.ticket(), compactRevision);
         }
         HubSession session = sessions.of(join.session());
         Checks.require(
@@ -351,7 +347,7 @@ public final class WatchHub {
         if (missed != null) {
             sessions.onMissed(session, missed);
         }
-        return Optional.of(new HubReply.Joined(token, currentRevision, join.ticket(), missed));
+        return new HubReply.Joined(token, currentRevision, join.ticket(), missed);
     }
 
     /** Returns whether all that the watcher has missed is in memory now. */
@@ -380,40 +376,32 @@ public final class WatchHub {
                         && (!join.resumed() || join.pin().isHeld());
     }
 
-    private Optional<HubReply> onLeave(HubCommand.Leave leave) {
+    private void onLeave(HubCommand.Leave leave) {
         HubSession session = sessions.find(leave.session());
         Registration registration = session == null ? null : session.registrations.get(leave.ticket());
         if (registration != null) {
             sessions.remove(registration);
         }
-        return Optional.empty();
     }
 
-    private Optional<HubReply> onAcknowledge(HubCommand.Acknowledge acknowledge) {
+    private void onAcknowledge(HubCommand.Acknowledge acknowledge) {
         HubSession session = sessions.find(acknowledge.session());
         if (session != null) {
             sessions.onAcknowledged(session, acknowledge.revision(), currentRevision);
         }
-        return Optional.empty();
     }
 
-    private Optional<HubReply> onReadRevision(HubCommand.ReadRevision read) {
-        return Optional.of(new HubReply.RevisionRead(token, currentRevision, read.correlation()));
-    }
-
-    private Optional<HubReply> onHold(HubCommand.Hold hold) {
+    private void onHold(HubCommand.Hold hold) {
         HubSession session = sessions.find(hold.session());
         if (session != null) {
             sessions.hold(session);
         }
-        return Optional.empty();
     }
 
-    private Optional<HubReply> onClose(HubCommand.Close close) {
+    private void onClose(HubCommand.Close close) {
         HubSession session = sessions.find(close.session());
         if (session != null) {
             List.copyOf(session.registrations.values()).forEach(sessions::remove);
         }
-        return Optional.empty();
     }
 }

@@ -6,7 +6,6 @@ import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
-import dev.akkad.base.Dispatch;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.member.meter.WatchMeters;
 import dev.akkad.member.supervision.ActorKind;
@@ -26,14 +25,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Sessions keep running while it restarts. A command on which it failed is repeated once.
  */
 public final class WatchSessions extends AbstractBehavior<WatchSessions.Next> {
-    private static final Dispatch<WatchSessions, SessionsCommand, Behavior<Next>> HANDLE =
-            Dispatch.<WatchSessions, SessionsCommand, Behavior<Next>>over(SessionsCommand.class)
-                    .on(Open.class, WatchSessions::onOpen)
-                    .on(HubStarted.class, WatchSessions::onHubStarted)
-                    .on(Recheck.class, WatchSessions::onRecheck)
-                    .on(SessionsCommand.Describe.class, WatchSessions::onDescribe)
-                    .build();
-
     /** The queue has commands. */
     public enum Next {
         INSTANCE
@@ -118,7 +109,7 @@ public final class WatchSessions extends AbstractBehavior<WatchSessions.Next> {
         }
         for (SessionsCommand command = work.poll(); command != null; command = work.poll()) {
             kept.interrupted = command;
-            HANDLE.apply(this, command);
+            carryOut(command);
             kept.interrupted = null;
         }
         return this;
@@ -127,7 +118,7 @@ public final class WatchSessions extends AbstractBehavior<WatchSessions.Next> {
     private void repeat(SessionsCommand command) {
         kept.interrupted = null;
         try {
-            HANDLE.apply(this, command);
+            carryOut(command);
         } catch (RuntimeException again) {
             if (command instanceof Open open) {
                 open.listener().onError(EtcdError.STOPPED);
@@ -136,7 +127,16 @@ public final class WatchSessions extends AbstractBehavior<WatchSessions.Next> {
         }
     }
 
-    private Behavior<Next> onOpen(Open open) {
+    private void carryOut(SessionsCommand command) {
+        switch (command) {
+            case Open open -> onOpen(open);
+            case HubStarted started -> onHubStarted(started);
+            case Recheck _ -> tellAll(new SessionCommand.Recheck());
+            case SessionsCommand.Describe describe -> tellAll(new SessionCommand.Describe(describe.to()));
+        }
+    }
+
+    private void onOpen(Open open) {
         Duration interval = settings.progressInterval()
                 .plusNanos((long) (settings.progressInterval().toNanos() * 0.1 * random.getAsDouble()));
         ActorRef<SessionCommand> session = getContext()
@@ -152,23 +152,11 @@ public final class WatchSessions extends AbstractBehavior<WatchSessions.Next> {
             session.tell(started);
         }
         open.handle().attach(session);
-        return this;
     }
 
-    private Behavior<Next> onHubStarted(HubStarted started) {
+    private void onHubStarted(HubStarted started) {
         kept.hub = started;
         tellAll(started);
-        return this;
-    }
-
-    private Behavior<Next> onRecheck(Recheck recheck) {
-        tellAll(new SessionCommand.Recheck());
-        return this;
-    }
-
-    private Behavior<Next> onDescribe(SessionsCommand.Describe describe) {
-        tellAll(new SessionCommand.Describe(describe.to()));
-        return this;
     }
 
     private void tellAll(SessionCommand command) {
