@@ -159,8 +159,11 @@ public final class ResponseBudget implements ReadBudget {
             case Response.Alarm all -> takeEach(all.alarms(), _ -> Long.BYTES);
             case Response.Names all -> takeEach(all.names(), String::length);
             case Response.Permissions role ->
-                takeEach(role.permissions(), each -> each.key().length() + each.end().length());
-            case Response.Members all -> takeEach(all.members(), each -> each.toString().length());
+                takeEach(
+                        role.permissions(),
+                        each -> each.key().length() + each.end().length());
+            case Response.Members all ->
+                takeEach(all.members(), each -> each.toString().length());
             case Response.Authenticated login -> take(login.token().length());
             case Response.AuthStatus _,
                     Response.Compact _,

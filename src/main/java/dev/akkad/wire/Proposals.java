@@ -112,7 +112,8 @@ final class Proposals {
         return switch (op) {
             case Request.Range range -> builder.setRequestRange(of(range)).build();
             case Request.Put put -> builder.setRequestPut(of(put)).build();
-            case Request.DeleteRange delete -> builder.setRequestDeleteRange(of(delete)).build();
+            case Request.DeleteRange delete ->
+                builder.setRequestDeleteRange(of(delete)).build();
             case Request.Txn txn -> builder.setRequestTxn(of(txn)).build();
             case Request.Missing _ -> builder.build();
         };

@@ -9,8 +9,6 @@ import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.extension.ConditionEvaluationResult;
-import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.Extension;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -24,22 +22,7 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.platform.commons.support.AnnotationSupport;
 
 /** Turns {@link EtcdWorlds} into one test for each seed, and a last one that asks whether enough has happened. */
-final class WorldsExtension implements TestTemplateInvocationContextProvider, ExecutionCondition {
-    private static final int JAVA_MIN = 25;
-
-    @Override
-    public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
-        int java = Runtime.version().feature();
-        if (java >= JAVA_MIN) {
-            return ConditionEvaluationResult.enabled("Java " + JAVA_MIN + " or newer");
-        }
-        String reason = "@EtcdWorlds needs Java " + JAVA_MIN + " or newer: on an older one,"
-                + " a thread that waits in synchronized would hold the world's only thread";
-        // Maven and Gradle do not show the reason for a skip.
-        System.err.println("SKIPPED " + context.getDisplayName() + " on Java " + java + ": " + reason);
-        return ConditionEvaluationResult.disabled(reason);
-    }
-
+final class WorldsExtension implements TestTemplateInvocationContextProvider {
     @Override
     public boolean supportsTestTemplate(ExtensionContext context) {
         return true;

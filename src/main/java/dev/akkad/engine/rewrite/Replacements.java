@@ -122,11 +122,10 @@ final class Replacements {
             if (marked != null) {
                 boolean isStatic = !marked.value().isEmpty();
                 Type[] all = Type.getArgumentTypes(method);
-                String named = isStatic ? marked.value() : marked.receiver();
                 String key = (marked.name().isEmpty() ? method.getName() : marked.name())
                         + Type.getMethodDescriptor(
                                 Type.getReturnType(method), Arrays.copyOfRange(all, isStatic ? 0 : 1, all.length));
-                String type = named.isEmpty() ? all[0].getInternalName() : named.replace('.', '/');
+                String type = isStatic ? marked.value().replace('.', '/') : all[0].getInternalName();
                 rules.computeIfAbsent(key, first -> new ArrayList<>())
                         .add(new Rule(
                                 type,

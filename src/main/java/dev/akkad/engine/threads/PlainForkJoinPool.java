@@ -20,8 +20,7 @@ import java.util.stream.LongStream;
 
 /**
  * Takes the place of a ForkJoinPool that libraries use as a plain executor. A task that forks is refused. It adds a
- * thread for every task that waits, where the JDK's does so for some. Public methods without {@code @Override} came
- * after Java 17.
+ * thread for every task that waits, where the JDK's does so for some.
  */
 public class PlainForkJoinPool extends ForkJoinPool {
     private static final long QUIESCENCE_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
@@ -98,18 +97,22 @@ public class PlainForkJoinPool extends ForkJoinPool {
         return submit(ForkJoinTask.adapt(task));
     }
 
+    @Override
     public ScheduledFuture<?> schedule(Runnable task, long delay, TimeUnit unit) {
         return threads.schedule(task, delay, unit);
     }
 
+    @Override
     public <T> ScheduledFuture<T> schedule(Callable<T> task, long delay, TimeUnit unit) {
         return threads.schedule(task, delay, unit);
     }
 
+    @Override
     public ScheduledFuture<?> scheduleAtFixedRate(Runnable task, long delay, long period, TimeUnit unit) {
         return threads.scheduleAtFixedRate(task, delay, period, unit);
     }
 
+    @Override
     public ScheduledFuture<?> scheduleWithFixedDelay(Runnable task, long delay, long period, TimeUnit unit) {
         return threads.scheduleWithFixedDelay(task, delay, period, unit);
     }
@@ -177,6 +180,7 @@ public class PlainForkJoinPool extends ForkJoinPool {
         return (int) queuedDelays().filter(nanos -> nanos <= 0).count();
     }
 
+    @Override
     public long getDelayedTaskCount() {
         return queuedDelays().filter(nanos -> nanos > 0).count();
     }
@@ -247,6 +251,7 @@ public class PlainForkJoinPool extends ForkJoinPool {
         return threads.awaitTermination(time, unit);
     }
 
+    @Override
     public void close() {
         if (!isCommon()) {
             shutdown();

@@ -21,9 +21,6 @@ public @interface Replaces {
     /** The JDK's name for the method, where ours cannot be the same. */
     String name() default "";
 
-    /** The receiver's type, where Java 17 does not have it. */
-    String receiver() default "";
-
     /** False if it calls the method that it replaces: from an overriding method, that would never end. */
     boolean inSuperCalls() default true;
 }

@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 public final class Threads {
     private static final String THREAD = "java.lang.Thread";
     private static final String INHERITED = "inheritableThreadLocals";
-    private static final String BUILDER = "java.lang.Thread$Builder";
 
     private Threads() {}
 
@@ -90,7 +89,7 @@ public final class Threads {
     }
 
     /** The JDK would number the unnamed platform threads of all worlds together. */
-    private static ThreadFactory replayable(Object builder, ThreadFactory real) {
+    private static ThreadFactory replayable(Thread.Builder builder, ThreadFactory real) {
         boolean isUnnamed = JdkInternals.getOrNull(builder, "name") == null;
         return work -> {
             Thread shell = built(real.newThread(work), work);
@@ -101,15 +100,14 @@ public final class Threads {
         };
     }
 
-    @Replaces(receiver = BUILDER)
-    public static Thread unstarted(Object builder, Runnable work) {
-        return replayable(builder, task -> (Thread) JdkInternals.call(builder, "unstarted", task))
-                .newThread(Objects.requireNonNull(work));
+    @Replaces
+    public static Thread unstarted(Thread.Builder builder, Runnable work) {
+        return replayable(builder, builder::unstarted).newThread(Objects.requireNonNull(work));
     }
 
-    @Replaces(receiver = BUILDER)
-    public static ThreadFactory factory(Object builder) {
-        return replayable(builder, (ThreadFactory) JdkInternals.call(builder, "factory"));
+    @Replaces
+    public static ThreadFactory factory(Thread.Builder builder) {
+        return replayable(builder, builder.factory());
     }
 
     @Replaces
@@ -123,8 +121,8 @@ public final class Threads {
         return threadId(thread);
     }
 
-    @Replaces(receiver = BUILDER)
-    public static Thread start(Object builder, Runnable work) {
+    @Replaces
+    public static Thread start(Thread.Builder builder, Runnable work) {
         Thread thread = unstarted(builder, work);
         start(thread);
         return thread;
