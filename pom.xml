@@ -684,7 +684,10 @@
           </includes>
           <groups>${akkad.unit.tags}</groups>
           <reportsDirectory>${akkad.reports}</reportsDirectory>
-          <argLine>@{argLine} -Dakkad.tier=${akkad.tier} ${akkad.test.jvm}</argLine>
+          <argLine>@{argLine} ${akkad.test.jvm}</argLine>
+          <systemPropertyVariables>
+            <akkad.tier>${akkad.tier}</akkad.tier>
+          </systemPropertyVariables>
         </configuration>
       </plugin>
       <plugin>
@@ -693,7 +696,10 @@
         <version>3.7.0</version>
         <configuration>
           <trimStackTrace>false</trimStackTrace>
-          <argLine>@{argLine} -Dakkad.tier=${akkad.tier} ${akkad.it.jvm}</argLine>
+          <argLine>@{argLine} ${akkad.it.jvm}</argLine>
+          <systemPropertyVariables>
+            <akkad.tier>${akkad.tier}</akkad.tier>
+          </systemPropertyVariables>
           <reportsDirectory>${akkad.reports}</reportsDirectory>
           <summaryFile>${akkad.reports}/failsafe-summary.xml</summaryFile>
           <!-- Named, because bin/check runs the tests without the phases that would tell Failsafe. -->

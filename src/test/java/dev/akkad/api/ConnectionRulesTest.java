@@ -22,12 +22,10 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.GoAway;
 import io.vertx.core.http.HttpClientAgent;
 import io.vertx.core.http.HttpClientConnection;
-import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpConnectOptions;
 import io.vertx.core.http.HttpMethod;
-import io.vertx.core.http.HttpVersion;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -47,13 +45,10 @@ final class ConnectionRulesTest {
 
     private final PortFixture fixture = new PortFixture();
     // Kept in a field: Vert.x closes an unreferenced client.
-    private final HttpClientAgent client = fixture.vertx.createHttpClient(
-            new HttpClientOptions().setProtocolVersion(HttpVersion.HTTP_2).setHttp2ClearTextUpgrade(false));
+    private final HttpClientAgent client = fixture.vertx.createHttpClient(PortFixture.http2Options());
     /** The window of its connections is four times that of a stream. */
-    private final HttpClientAgent wideClient = fixture.vertx.createHttpClient(new HttpClientOptions()
-            .setProtocolVersion(HttpVersion.HTTP_2)
-            .setHttp2ClearTextUpgrade(false)
-            .setHttp2ConnectionWindowSize(256 * 1024));
+    private final HttpClientAgent wideClient =
+            fixture.vertx.createHttpClient(PortFixture.http2Options().setHttp2ConnectionWindowSize(256 * 1024));
 
     @AfterEach
     void close() {

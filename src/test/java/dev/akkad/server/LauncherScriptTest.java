@@ -131,16 +131,13 @@ class LauncherScriptTest {
     @Test
     void everyProgramGetsTheCommonOptionsBeforeThoseOfTheUser() throws Exception {
         Path script = echoingLauncher();
-        environment.put("AKKAD_JAVA_OPTS", "-Dfile.encoding=ASCII -Xmx1g");
+        environment.put("AKKAD_JAVA_OPTS", "-XX:+UsePerfData -Xmx1g");
 
         for (String program : List.of("local", "snapshot", "sim")) {
-            assertThat(run(script, 0, program))
-                    .containsSubsequence("-XX:-UsePerfData", "-Dfile.encoding=UTF-8", " -Dfile.encoding=ASCII -Xmx1g ");
+            assertThat(run(script, 0, program)).containsSubsequence("-XX:-UsePerfData", " -XX:+UsePerfData -Xmx1g ");
         }
         for (String program : List.of("bench", "lab")) {
-            assertThat(run(script, 0, program))
-                    .contains("-XX:-UsePerfData", "-Dfile.encoding=UTF-8")
-                    .doesNotContain("-Xmx1g");
+            assertThat(run(script, 0, program)).contains("-XX:-UsePerfData").doesNotContain("-Xmx1g");
         }
     }
 

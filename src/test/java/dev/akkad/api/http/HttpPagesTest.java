@@ -22,7 +22,6 @@ import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
-import io.vertx.core.http.HttpVersion;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -235,8 +234,7 @@ final class HttpPagesTest {
     @ParameterizedTest
     @ValueSource(strings = {"/health", "/livez", "/readyz", "/metrics"})
     void headHasNoBodyOverHttp2(String path) {
-        HttpClientOptions http2 =
-                new HttpClientOptions().setProtocolVersion(HttpVersion.HTTP_2).setHttp2ClearTextUpgrade(false);
+        HttpClientOptions http2 = PortFixture.http2Options();
 
         PortFixture.Page page = fixture.page(HttpMethod.HEAD, path, fixture.client(http2));
 

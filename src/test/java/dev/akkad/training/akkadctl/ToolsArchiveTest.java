@@ -127,10 +127,6 @@ final class ToolsArchiveTest {
         assertThat(run("akkadctl", gate.toString(), "version")).isZero();
 
         assertThat(trainings()).isEqualTo(1);
-        assertThat(Files.readAllLines(calls))
-                .hasSize(22)
-                .last()
-                .asString()
-                .contains("-XX:SharedArchiveFile=" + archive);
+        assertThat(Files.readAllLines(calls)).hasSize(22).last().asString().contains("-XX:AOTCache=" + archive);
     }
 }
