@@ -583,8 +583,7 @@
         <configuration>
           <java>
             <includes>
-              <include>src/main/java/**/*.java</include>
-              <include>src/test/java/**/*.java</include>
+              <include>src/*/java/**/*.java</include>
             </includes>
             <palantirJavaFormat>
               <version>${palantir-java-format.version}</version>
@@ -664,6 +663,7 @@
             <configuration>
               <compileSourceRoots>
                 <compileSourceRoot>${project.build.sourceDirectory}</compileSourceRoot>
+                <compileSourceRoot>${project.basedir}/src/build/java</compileSourceRoot>
               </compileSourceRoots>
             </configuration>
           </execution>
@@ -684,10 +684,7 @@
           </includes>
           <groups>${akkad.unit.tags}</groups>
           <reportsDirectory>${akkad.reports}</reportsDirectory>
-          <argLine>@{argLine} ${akkad.test.jvm}</argLine>
-          <systemPropertyVariables>
-            <akkad.tier>${akkad.tier}</akkad.tier>
-          </systemPropertyVariables>
+          <argLine>@{argLine} -Dakkad.running.tier=${akkad.tier} ${akkad.test.jvm}</argLine>
         </configuration>
       </plugin>
       <plugin>
@@ -696,10 +693,7 @@
         <version>3.7.0</version>
         <configuration>
           <trimStackTrace>false</trimStackTrace>
-          <argLine>@{argLine} ${akkad.it.jvm}</argLine>
-          <systemPropertyVariables>
-            <akkad.tier>${akkad.tier}</akkad.tier>
-          </systemPropertyVariables>
+          <argLine>@{argLine} -Dakkad.running.tier=${akkad.tier} ${akkad.it.jvm}</argLine>
           <reportsDirectory>${akkad.reports}</reportsDirectory>
           <summaryFile>${akkad.reports}/failsafe-summary.xml</summaryFile>
           <!-- Named, because bin/check runs the tests without the phases that would tell Failsafe. -->
@@ -748,18 +742,12 @@
         <version>3.5.1</version>
         <configuration>
           <excludes>
-            <!-- In akkad-embed. -->
-            <exclude>dev/akkad/embed/**</exclude>
-            <exclude>dev/akkad/engine/**</exclude>
-            <!-- In akkad-sim.jar. -->
-            <exclude>dev/akkad/check/**</exclude>
-            <exclude>dev/akkad/cli/sim/**</exclude>
-            <exclude>dev/akkad/sim/**</exclude>
-            <!-- In akkad-bench.jar. -->
+            <!-- These have jars of their own. -->
             <exclude>dev/akkad/bench/**</exclude>
-            <exclude>dev/akkad/cli/bench/**</exclude>
+            <exclude>dev/akkad/embed/**</exclude>
+            <exclude>dev/akkad/sim/**</exclude>
             <!-- A step of the build. -->
-            <exclude>dev/akkad/startup/jars/**</exclude>
+            <exclude>dev/akkad/build/**</exclude>
           </excludes>
           <archive>
             <manifest>
@@ -781,19 +769,19 @@
               <classifier>ctl</classifier>
               <includes>
                 <include>dev/akkad/base/*</include>
-                <include>dev/akkad/cli/*</include>
-                <include>dev/akkad/cli/command/**</include>
-                <include>dev/akkad/toolkit/parser/*</include>
-                <include>dev/akkad/toolkit/file/*</include>
-                <include>dev/akkad/toolkit/print/*</include>
-                <include>dev/akkad/toolkit/session/*</include>
-                <include>dev/akkad/client/*</include>
-                <include>dev/akkad/training/akkadctl/*</include>
-                <include>dev/akkad/input/*</include>
-                <include>dev/akkad/net/*</include>
-                <include>dev/akkad/tls/*</include>
-                <include>dev/akkad/wire/pb/**</include>
-                <include>dev/akkad/wire/GrpcCode*</include>
+                <include>dev/akkad/tools/cli/*</include>
+                <include>dev/akkad/tools/cli/command/**</include>
+                <include>dev/akkad/tools/parser/*</include>
+                <include>dev/akkad/tools/file/*</include>
+                <include>dev/akkad/tools/print/*</include>
+                <include>dev/akkad/tools/session/*</include>
+                <include>dev/akkad/tools/client/*</include>
+                <include>dev/akkad/tools/training/akkadctl/*</include>
+                <include>dev/akkad/base/input/*</include>
+                <include>dev/akkad/base/net/*</include>
+                <include>dev/akkad/base/tls/*</include>
+                <include>dev/akkad/machine/wire/pb/**</include>
+                <include>dev/akkad/machine/wire/GrpcCode*</include>
               </includes>
             </configuration>
           </execution>
@@ -806,11 +794,11 @@
             <configuration combine.self="override">
               <classifier>sim</classifier>
               <includes>
-                <include>dev/akkad/check/**</include>
-                <include>dev/akkad/cli/sim/**</include>
                 <include>dev/akkad/sim/**</include>
               </includes>
               <excludes>
+                <!-- Only akkad-embed has it. -->
+                <exclude>dev/akkad/sim/engine/**</exclude>
                 <!-- A step of the build. -->
                 <exclude>dev/akkad/sim/patch/**</exclude>
               </excludes>
@@ -825,7 +813,6 @@
               <classifier>bench</classifier>
               <includes>
                 <include>dev/akkad/bench/**</include>
-                <include>dev/akkad/cli/bench/**</include>
               </includes>
             </configuration>
           </execution>
@@ -927,13 +914,13 @@
                   </firstmatchmapper>
                 </unzip>
                 <!-- Only what differs: a new date would rebuild the jar, and with it the class-data archives. -->
-                <copy todir="${project.build.outputDirectory}/dev/akkad/page/lib" overwrite="true">
+                <copy todir="${project.build.outputDirectory}/dev/akkad/api/console/lib" overwrite="true">
                   <fileset dir="${project.build.directory}/page-libraries">
-                    <different targetdir="${project.build.outputDirectory}/dev/akkad/page/lib" />
+                    <different targetdir="${project.build.outputDirectory}/dev/akkad/api/console/lib" />
                   </fileset>
                 </copy>
                 <delete>
-                  <fileset dir="${project.build.outputDirectory}/dev/akkad/page/lib" excludes="diff.*" />
+                  <fileset dir="${project.build.outputDirectory}/dev/akkad/api/console/lib" excludes="diff.*" />
                 </delete>
               </target>
             </configuration>
@@ -979,7 +966,7 @@
             </goals>
             <configuration>
               <target>
-                <java classname="dev.akkad.startup.jars.AkkaProtobuf" classpathref="maven.compile.classpath" fork="true"
+                <java classname="dev.akkad.build.AkkaProtobuf" classpathref="maven.compile.classpath" fork="true"
                     failonerror="true">
                   <jvmarg value="-XX:TieredStopAtLevel=1" />
                   <arg file="${project.build.directory}/akka-protobuf/protobuf-java-${akka-protobuf.version}.jar" />
@@ -988,7 +975,7 @@
                 <apply executable="${java.home}/bin/java" parallel="true" failonerror="true">
                   <arg line="-XX:TieredStopAtLevel=1 -cp" />
                   <arg pathref="maven.compile.classpath" />
-                  <arg value="dev.akkad.startup.jars.JarRewriter" />
+                  <arg value="dev.akkad.build.JarRewriter" />
                   <fileset dir="${project.build.directory}"
                       includes="akkad.jar akkad-sim.jar akkad-bench.jar lib/akka-*.jar lib/scala-*.jar" />
                 </apply>
@@ -1392,7 +1379,7 @@
                 <include>dev/akkad/**</include>
               </includes>
               <excludes>
-                <exclude>dev/akkad/wire/pb/**</exclude>
+                <exclude>dev/akkad/machine/wire/pb/**</exclude>
               </excludes>
             </configuration>
             <executions>

@@ -36,6 +36,8 @@
   <target name="lint">
     <delete dir="${work}" />
     <mkdir dir="${work}" />
+    <compile sources="src/build/java" classpathref="maven.compile.classpath"
+        checks="-Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true" />
     <compile sources="src/main/java" classpathref="maven.compile.classpath"
         checks="-Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true" />
     <compile sources="src/test/java" classpathref="maven.test.classpath" checks="-Xep:NullAway:OFF" />

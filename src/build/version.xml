@@ -85,8 +85,8 @@
         </not>
       </condition>
     </fail>
-    <mkdir dir="${project.build.outputDirectory}/dev/akkad/member/version" />
+    <mkdir dir="${project.build.outputDirectory}/dev/akkad/member/membership/version" />
     <update file="${project.build.directory}/version" />
-    <update file="${project.build.outputDirectory}/dev/akkad/member/version/version.txt" />
+    <update file="${project.build.outputDirectory}/dev/akkad/member/membership/version/version.txt" />
   </target>
 </project>

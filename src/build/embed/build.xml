@@ -35,15 +35,16 @@
     <!-- Stored: the outer jar then compresses across classes, which gives a smaller download. -->
     <zip destfile="${inside}/akkad.jar" compress="false" modificationtime="${moment}">
       <zipfileset src="${project.build.directory}/akkad.jar"
-          excludes="dev/akkad/backup/** dev/akkad/toolkit/daemon/** dev/akkad/follow/**
-            dev/akkad/pki/** dev/akkad/setup/**
-            dev/akkad/wire/pb/backuppb/** dev/akkad/page/playground/** dev/akkad/page/*.ts
-            dev/akkad/page/lib/** dev/akkad/page/stories/** dev/akkad/server/tracing/**" />
+          excludes="dev/akkad/tools/backup/** dev/akkad/tools/daemon/** dev/akkad/tools/follow/**
+            dev/akkad/tools/pki/** dev/akkad/tools/setup/**
+            dev/akkad/machine/wire/pb/backuppb/** dev/akkad/api/console/playground/** dev/akkad/api/console/*.ts
+            dev/akkad/api/console/lib/** dev/akkad/api/console/stories/** dev/akkad/server/tracing/**" />
       <!-- Simulated worlds run on the simulator. -->
-      <zipfileset src="${project.build.directory}/akkad-sim.jar" includes="dev/akkad/check/** dev/akkad/sim/**" />
+      <zipfileset src="${project.build.directory}/akkad-sim.jar" includes="dev/akkad/sim/**"
+          excludes="dev/akkad/sim/cli/**" />
     </zip>
     <copy todir="${out}/engine">
-      <fileset dir="${project.build.outputDirectory}" includes="dev/akkad/engine/**" />
+      <fileset dir="${project.build.outputDirectory}" includes="dev/akkad/sim/engine/**" />
       <fileset dir="${basedir}/src/build/embed/engine" />
     </copy>
     <pack from="${out}/engine" to="${inside}/akkad-engine.jar" />
@@ -82,7 +83,7 @@
         <exclude name="paranamer*" />
       </fileset>
     </copy>
-    <java classname="dev.akkad.startup.jars.JarIndex" classpath="${project.build.outputDirectory}" fork="true"
+    <java classname="dev.akkad.build.JarIndex" classpath="${project.build.outputDirectory}" fork="true"
         failonerror="true">
       <arg value="${project.version}" />
       <arg file="${inside}" />

@@ -40,14 +40,20 @@ final class ArchitectureTest {
     private static final String ROOT = "dev.akkad";
     private static final ArchitecturePage PAGE = ArchitecturePage.read();
 
-    /** The layer of each package, in the order of the table. The classes of {@value #ROOT} are the top layer. */
-    private static final Map<String, Integer> LAYERS = PAGE.layers();
+    private static final Map<String, List<String>> TOP_PACKAGES = PAGE.topPackages();
+    private static final List<String> PACKAGES = PAGE.packages();
 
-    private static final int LAST_PURE_LAYER = 2;
-    private static final int LAST_INJECTED_LAYER = 4;
+    private static final DescribedPredicate<JavaClass> PURE = resideInAnyPackage(
+                    trees("base.heap", "raft", "machine", "sim.check"))
+            .or(resideInAPackage(ROOT + ".base"))
+            .and(notIn(tree("machine.wire")));
+
+    /** What the simulation replays from a seed. */
+    private static final String[] REPLAYED =
+            trees("base", "raft", "machine", "store", "member", "tools.cutover", "sim.check");
 
     /** The classes that create the real clock, random generator and threads, which all others get injected. */
-    private static final String ADAPTERS = tree("member.system");
+    private static final String ADAPTERS = tree("member.runtime.system");
 
     /** The threads of the real disks, which the simulation replaces by those of {@code store.memory}. */
     private static final String DISK_THREADS = "dev.akkad.store.(journal.SegmentKeeper|table.TablesBuilder)";
@@ -68,11 +74,16 @@ final class ArchitectureTest {
                 .map(include -> FileSystems.getDefault().getPathMatcher("glob:" + include.group(1)))
                 .toList();
 
-        assertThat(classes.get("dev.akkad.training.akkadctl.Training").getTransitiveDependenciesFromSelf().stream()
-                        .map(use -> Path.of(use.getTargetClass().getName().replace('.', '/')))
-                        .filter(file -> file.startsWith("dev/akkad"))
-                        .distinct())
-                .contains(Path.of("dev/akkad/client/Connection"))
+        assertThat(
+                        classes
+                                .get("dev.akkad.tools.training.akkadctl.Training")
+                                .getTransitiveDependenciesFromSelf()
+                                .stream()
+                                .map(use ->
+                                        Path.of(use.getTargetClass().getName().replace('.', '/')))
+                                .filter(file -> file.startsWith("dev/akkad"))
+                                .distinct())
+                .contains(Path.of("dev/akkad/tools/client/Connection"))
                 .allMatch(file -> packed.stream().anyMatch(include -> include.matches(file)));
     }
 
@@ -80,10 +91,11 @@ final class ArchitectureTest {
     static void theTableListsEveryPackage(JavaClasses classes) {
         assertThat(classes.stream()
                         .map(JavaClass::getPackageName)
-                        .filter(name -> name.startsWith(ROOT + ".") && !name.startsWith(ROOT + ".wire.pb."))
+                        .filter(name -> name.startsWith(ROOT + "."))
                         .map(name -> name.substring(ROOT.length() + 1))
+                        .filter(name -> !name.startsWith("machine.wire.pb.") && !name.equals("build"))
                         .distinct())
-                .containsExactlyInAnyOrderElementsOf(LAYERS.keySet());
+                .containsExactlyInAnyOrderElementsOf(PACKAGES);
     }
 
     @ArchTest
@@ -92,7 +104,7 @@ final class ArchitectureTest {
 
     @ArchTest
     static void packagesImportOnlyFromAboveThemInTheTable(JavaClasses classes) {
-        for (String name : LAYERS.keySet()) {
+        for (String name : PACKAGES) {
             noClasses()
                     .that(resideInAPackage(ROOT + "." + name))
                     .should()
@@ -101,13 +113,13 @@ final class ArchitectureTest {
         }
     }
 
-    /** Imports follow the order of the rows, so this also keeps the top-level folders free of cycles. */
     @ArchTest
-    static void theRowsOfEachTopLevelFolderStandTogether(JavaClasses classes) {
-        List<String> folders =
-                LAYERS.keySet().stream().map(ArchitectureTest::top).toList();
+    static void thePackagesStandInTheOrderOfTheTopPackages(JavaClasses classes) {
+        List<String> tops = List.copyOf(TOP_PACKAGES.keySet());
 
-        assertThat(folders).isSortedAccordingTo(Comparator.comparing(folders::indexOf));
+        assertThat(PACKAGES.stream().map(ArchitectureTest::top).toList())
+                .hasSameElementsAs(tops)
+                .isSortedAccordingTo(Comparator.comparingInt(tops::indexOf));
     }
 
     @ArchTest
@@ -148,42 +160,45 @@ final class ArchitectureTest {
 
     @ArchTest
     static final ArchRule THE_CORE_KNOWS_ONLY_PLAIN_JAVA = classes()
-            .that(resideInAnyPackage(layersUpTo(LAST_PURE_LAYER)))
+            .that(PURE)
             .should()
-            .onlyDependOnClassesThat(resideInAnyPackage(layersUpTo(LAST_PURE_LAYER))
-                    .or(resideInAnyPackage("java.lang", "java.lang.annotation", "java.lang.invoke"))
-                    .or(resideInAnyPackage("java.lang.runtime", "java.util..", "java.nio.charset"))
-                    .or(resideInAnyPackage("org.jspecify..")))
+            .onlyDependOnClassesThat(
+                    PURE.or(resideInAnyPackage("java.lang", "java.lang.annotation", "java.lang.invoke"))
+                            .or(resideInAnyPackage("java.lang.runtime", "java.util..", "java.nio.charset"))
+                            .or(resideInAnyPackage("org.jspecify..")))
             .because("the core must run anywhere, the simulation above all");
 
     @ArchTest
     static final ArchRule THE_RULES_OF_BELONGING_HAVE_NO_EFFECTS = noClasses()
-            .that(resideInAnyPackage(tree("member.belonging")))
+            .that(resideInAnyPackage(tree("member.membership.belonging")))
             .should()
-            .dependOnClassesThat(resideInAnyPackage("akka..", "org.slf4j..", "java.io..", tree("member.meter")))
+            .dependOnClassesThat(resideInAnyPackage("akka..", "org.slf4j..", "java.io..", tree("member.health.meter")))
             .because("their callers send, record and log");
 
     @ArchTest
-    static final ArchRule AKKA_STAYS_WITH_THE_ACTORS = only(
-            List.of("member", "sim", "lab", "server", "engine"),
-            "Apache Pekko is the way out if Akka closes",
-            "akka..");
+    static final ArchRule AKKA_STAYS_WITH_THE_ACTORS =
+            only(List.of("member", "sim", "server"), "Apache Pekko is the way out if Akka closes", "akka..");
 
     @ArchTest
     static final ArchRule VERTX_IS_NOT_SHIPPED =
             only(List.of("embed.sim"), "only a user's jetcd brings it, and needs its timers in a world", "io.vertx..");
 
     @ArchTest
-    static final ArchRule CLUSTER_AND_REMOTING_HIDE_BEHIND_THE_PEER_TRANSPORT =
-            only(List.of("member.remote"), "the simulation brings its own network", "akka.cluster..", "akka.remote..");
+    static final ArchRule CLUSTER_AND_REMOTING_HIDE_BEHIND_THE_PEER_TRANSPORT = only(
+            List.of("member.peer.remote"), "the simulation brings its own network", "akka.cluster..", "akka.remote..");
 
     @ArchTest
     static final ArchRule CLIENTS_KNOW_A_MEMBER_BY_ITS_WIRE = noClasses()
-            .that(resideInAnyPackage(
-                    trees("bench", "client", "toolkit.parser", "toolkit.print", "toolkit.session", "cli.command")))
+            .that(resideInAnyPackage(trees(
+                            "bench",
+                            "tools.client",
+                            "tools.parser",
+                            "tools.print",
+                            "tools.session",
+                            "tools.cli.command"))
+                    .and(notIn(tree("bench.cli"))))
             .should()
-            .dependOnClassesThat(
-                    resideInAnyPackage(trees("store", "member", "api", "server", "sim", "lab", "startup.config")))
+            .dependOnClassesThat(resideInAnyPackage(trees("store", "member", "api", "server", "sim")))
             .because("they work on etcd as well, and load nothing that they do not need");
 
     @ArchTest
@@ -194,28 +209,26 @@ final class ArchitectureTest {
             .because("a deliberate bug is a patch in src/main/mutants");
 
     @ArchTest
-    static final ArchRule THE_SIMULATOR_IS_LOADED_BY_NAME = only(
-            List.of("check", "sim", "cli.sim", "engine"),
-            "akkad-sim.jar is not on the class path",
-            trees("check", "sim", "cli.sim"));
+    static final ArchRule THE_SIMULATOR_IS_LOADED_BY_NAME =
+            only(List.of("sim"), "akkad-sim.jar is not on the class path", tree("sim"));
 
     @ArchTest
-    static final ArchRule THE_BENCHMARKS_ARE_LOADED_BY_NAME = only(
-            List.of("bench", "cli.bench"), "akkad-bench.jar is not on the class path", trees("bench", "cli.bench"));
+    static final ArchRule THE_BENCHMARKS_ARE_LOADED_BY_NAME =
+            only(List.of("bench"), "akkad-bench.jar is not on the class path", tree("bench"));
 
     @ArchTest
     static final ArchRule ONE_CLASS_KNOWS_THE_LAB = noClasses()
-            .that(notIn(tree("lab")).and(DescribedPredicate.not(simpleName("LabHook"))))
+            .that(notIn(tree("server.lab")).and(DescribedPredicate.not(simpleName("LabHook"))))
             .should()
-            .dependOnClassesThat(resideInAnyPackage(tree("lab")))
+            .dependOnClassesThat(resideInAnyPackage(tree("server.lab")))
             .because("a member without --lab must hold nothing of it");
 
     @ArchTest
     static final ArchRule ONE_CLASS_KNOWS_THE_PAGE = noClasses()
-            .that(notIn(tree("page"))
+            .that(notIn(tree("api.console"))
                     .and(DescribedPredicate.not(nameMatching(".*\\.(PageHook|PlaygroundHook(\\$Child)?)"))))
             .should()
-            .dependOnClassesThat(resideInAnyPackage(tree("page")))
+            .dependOnClassesThat(resideInAnyPackage(tree("api.console")))
             .because("a member without --listen-page-url must hold nothing of it");
 
     @ArchTest
@@ -235,9 +248,9 @@ final class ArchitectureTest {
 
     @ArchTest
     static final ArchRule NO_SERVER_KNOWS_THE_ENGINE = noClasses()
-            .that(notIn(tree("engine"), tree("embed")))
+            .that(notIn(tree("sim.engine"), tree("embed")))
             .should()
-            .dependOnClassesThat(resideInAnyPackage(tree("engine"), tree("embed")))
+            .dependOnClassesThat(resideInAnyPackage(tree("sim.engine"), tree("embed")))
             .because("what resets a cluster or loses its answers must be out of a server's reach");
 
     @ArchTest
@@ -253,7 +266,7 @@ final class ArchitectureTest {
 
     @ArchTest
     static final ArchRule TIME_CHANCE_AND_THREADS_ARE_INJECTED = noClasses()
-            .that(resideInAnyPackage(layersUpTo(LAST_INJECTED_LAYER)).and(notIn(ADAPTERS)))
+            .that(resideInAnyPackage(REPLAYED).and(notIn(ADAPTERS)))
             .and()
             .haveNameNotMatching(DISK_THREADS)
             .and()
@@ -262,7 +275,7 @@ final class ArchitectureTest {
             .doNotHaveSimpleName("DaemonThreads") // a call of it is forbidden instead
             .should()
             .accessTargetWhere(ForbiddenCalls.FORBIDDEN)
-            .because("the simulation replays these layers from a seed");
+            .because("the simulation replays these packages from a seed");
 
     @ArchTest
     static final ArchRule ACTORS_NEVER_ASK = noClasses()
@@ -284,7 +297,7 @@ final class ArchitectureTest {
 
     /** A package and its subpackages. It must exist, or a rule about it could never fail. */
     private static String tree(String name) {
-        assertThat(LAYERS).containsKey(name);
+        assertThat(PACKAGES).contains(name);
         return ROOT + "." + name + "..";
     }
 
@@ -292,21 +305,14 @@ final class ArchitectureTest {
         return Stream.of(names).map(ArchitectureTest::tree).toArray(String[]::new);
     }
 
-    private static String[] layersUpTo(int last) {
-        return trees(LAYERS.keySet().stream()
-                .filter(name -> LAYERS.get(name) <= last)
-                .toArray(String[]::new));
-    }
-
-    /** What a package must not depend on: later rows of the table, the other trees of its layer, and the root. */
+    /** What a package must not depend on: later rows, the top packages that its own may not import, and the root. */
     private static String[] forbiddenTo(String name) {
-        List<String> order = List.copyOf(LAYERS.keySet());
-        Stream<String> forbidden = order.stream()
-                .filter(other -> order.indexOf(other) > order.indexOf(name)
-                        || LAYERS.get(other).equals(LAYERS.get(name))
-                                && !top(other).equals(top(name)))
+        Stream<String> forbidden = PACKAGES.stream()
+                .filter(other -> top(other).equals(top(name))
+                        ? PACKAGES.indexOf(other) > PACKAGES.indexOf(name)
+                        : !TOP_PACKAGES.get(top(name)).contains(top(other)))
                 .map(other -> ROOT + "." + other);
-        return Stream.concat(forbidden, Stream.of(ROOT)).toArray(String[]::new);
+        return Stream.concat(forbidden, Stream.of(ROOT, ROOT + ".build")).toArray(String[]::new);
     }
 
     private static String top(String name) {

@@ -29,6 +29,7 @@ final class HouseRulesTest {
     private static final int METHOD_LINES_MAX = 70;
     private static final int LINE_LENGTH_MAX = 120;
 
+    private static final Path BUILD = Path.of("src/build/java");
     private static final Path MAIN = Path.of("src/main/java");
     private static final Path TEST = Path.of("src/test/java");
 
@@ -56,39 +57,41 @@ final class HouseRulesTest {
 
     @Test
     void filesStaySmall() throws IOException {
-        assertThat(sources(MAIN, TEST).stream().filter(source -> source.lines().size() > FILE_LINES_MAX))
+        assertThat(sources(BUILD, MAIN, TEST).stream()
+                        .filter(source -> source.lines().size() > FILE_LINES_MAX))
                 .extracting(source -> source.path() + " has " + source.lines().size() + " lines")
                 .isEmpty();
     }
 
     @Test
     void methodsFitOnAPage() throws IOException {
-        assertThat(longMethods(sources(MAIN, TEST))).isEmpty();
+        assertThat(longMethods(sources(BUILD, MAIN, TEST))).isEmpty();
     }
 
     @Test
     void linesStayShort() throws IOException {
-        assertThat(sources(MAIN, TEST).stream()
+        assertThat(sources(BUILD, MAIN, TEST).stream()
                         .flatMap(source -> source.complaints(line -> line.length() > LINE_LENGTH_MAX)))
                 .isEmpty();
     }
 
     @Test
     void noTestSleeps() throws IOException {
-        assertThat(sources(MAIN, TEST).stream().flatMap(source -> source.complaints(line -> line.contains(SLEEP))))
+        assertThat(sources(BUILD, MAIN, TEST).stream()
+                        .flatMap(source -> source.complaints(line -> line.contains(SLEEP))))
                 .isEmpty();
     }
 
     /** A field that threads share changes only by named transitions, so that its writers can be found and ordered. */
     @Test
     void volatileFieldsArePrivate() throws IOException {
-        assertThat(sources(MAIN).stream().flatMap(source -> source.complaints(EXPOSED_VOLATILE.asPredicate())))
+        assertThat(sources(BUILD, MAIN).stream().flatMap(source -> source.complaints(EXPOSED_VOLATILE.asPredicate())))
                 .isEmpty();
     }
 
     @Test
     void everyPackageIsNullMarkedAndExplained() throws IOException {
-        List<Path> packages = sources(MAIN).stream()
+        List<Path> packages = sources(BUILD, MAIN).stream()
                 .map(source -> source.path().getParent())
                 .distinct()
                 .toList();

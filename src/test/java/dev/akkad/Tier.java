@@ -24,7 +24,7 @@ public enum Tier {
     ANY;
 
     public static Tier current() {
-        return valueOf(System.getProperty("akkad.tier", "any").toUpperCase(Locale.ROOT));
+        return valueOf(System.getProperty("akkad.running.tier", "any").toUpperCase(Locale.ROOT));
     }
 
     /** The first size in {@link #CHECK}, the second in every other tier. */

@@ -1,9 +1,9 @@
 package dev.akkad.api;
 
 import dev.akkad.api.call.Loop;
-import dev.akkad.net.http.HeadObserver;
-import dev.akkad.net.http.HeldPreface;
-import dev.akkad.net.http.Http2Codec;
+import dev.akkad.base.net.http.HeadObserver;
+import dev.akkad.base.net.http.HeldPreface;
+import dev.akkad.base.net.http.Http2Codec;
 import io.netty.channel.Channel;
 import java.util.LinkedHashMap;
 import java.util.Map;

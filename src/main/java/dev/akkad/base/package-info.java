@@ -1,5 +1,6 @@
 /**
- * Small utilities that every package may use. It depends on no other package, and uses no clock, file or socket.
+ * Small utilities that every package may use. This package and {@code heap} use no clock, file or socket, unlike
+ * {@code input}, {@code net} and {@code tls}.
  *
  * <p>Start with {@link dev.akkad.base.Bytes} (keys and values) and {@link dev.akkad.base.Checks} (invariants that stay
  * on in production).

@@ -1,11 +1,11 @@
 package dev.akkad.bench;
 
-import dev.akkad.client.Connection;
-import dev.akkad.client.Exchange;
-import dev.akkad.client.Loops;
-import dev.akkad.client.Rpcs.KvCalls;
-import dev.akkad.wire.GrpcCode;
-import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
+import dev.akkad.machine.wire.GrpcCode;
+import dev.akkad.machine.wire.pb.etcdserverpb.RangeRequest;
+import dev.akkad.tools.client.Connection;
+import dev.akkad.tools.client.Exchange;
+import dev.akkad.tools.client.Loops;
+import dev.akkad.tools.client.Rpcs.KvCalls;
 import io.netty.buffer.ByteBuf;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.akkad.bench;
 
-import dev.akkad.client.Connection;
-import dev.akkad.client.Exchange;
-import dev.akkad.client.Rpcs.LeaseCalls;
-import dev.akkad.wire.GrpcCode;
+import dev.akkad.machine.wire.GrpcCode;
+import dev.akkad.tools.client.Connection;
+import dev.akkad.tools.client.Exchange;
+import dev.akkad.tools.client.Rpcs.LeaseCalls;
 import io.netty.buffer.ByteBuf;
 import io.netty.util.collection.LongObjectHashMap;
 import java.util.ArrayDeque;

@@ -1,6 +1,6 @@
 package dev.akkad.bench;
 
-import dev.akkad.wire.GrpcCode;
+import dev.akkad.machine.wire.GrpcCode;
 import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.SplittableRandom;

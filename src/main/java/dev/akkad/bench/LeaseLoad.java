@@ -1,10 +1,10 @@
 package dev.akkad.bench;
 
-import dev.akkad.client.Connection;
-import dev.akkad.client.OneCall;
-import dev.akkad.client.Rpcs.LeaseCalls;
-import dev.akkad.wire.pb.etcdserverpb.LeaseGrantRequest;
-import dev.akkad.wire.pb.etcdserverpb.LeaseGrantResponse;
+import dev.akkad.machine.wire.pb.etcdserverpb.LeaseGrantRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.LeaseGrantResponse;
+import dev.akkad.tools.client.Connection;
+import dev.akkad.tools.client.OneCall;
+import dev.akkad.tools.client.Rpcs.LeaseCalls;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;

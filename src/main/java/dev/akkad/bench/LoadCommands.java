@@ -1,12 +1,12 @@
 package dev.akkad.bench;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.akkad.toolkit.parser.Command;
-import dev.akkad.toolkit.parser.Failure;
-import dev.akkad.toolkit.parser.Flag;
-import dev.akkad.toolkit.parser.Invocation;
-import dev.akkad.toolkit.parser.Ticker;
-import dev.akkad.toolkit.parser.Values;
+import dev.akkad.tools.parser.Command;
+import dev.akkad.tools.parser.Failure;
+import dev.akkad.tools.parser.Flag;
+import dev.akkad.tools.parser.Invocation;
+import dev.akkad.tools.parser.Ticker;
+import dev.akkad.tools.parser.Values;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;

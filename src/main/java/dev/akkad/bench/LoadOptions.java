@@ -1,7 +1,7 @@
 package dev.akkad.bench;
 
-import dev.akkad.toolkit.parser.Flag;
-import dev.akkad.toolkit.parser.Values;
+import dev.akkad.tools.parser.Flag;
+import dev.akkad.tools.parser.Values;
 import java.util.List;
 
 /** The options that every load has. */

@@ -1,7 +1,7 @@
 package dev.akkad.bench;
 
-import dev.akkad.client.Connection;
-import dev.akkad.client.Loops;
+import dev.akkad.tools.client.Connection;
+import dev.akkad.tools.client.Loops;
 import io.netty.channel.EventLoop;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;

@@ -1,22 +1,22 @@
 package dev.akkad.bench;
 
 import com.google.protobuf.ByteString;
-import dev.akkad.client.Connection;
-import dev.akkad.client.Loops;
-import dev.akkad.client.OneCall;
-import dev.akkad.client.Rpcs.ClusterCalls;
-import dev.akkad.client.Rpcs.KvCalls;
-import dev.akkad.client.Rpcs.MaintenanceCalls;
-import dev.akkad.toolkit.print.Prefixes;
-import dev.akkad.wire.pb.etcdserverpb.CompactionRequest;
-import dev.akkad.wire.pb.etcdserverpb.DeleteRangeRequest;
-import dev.akkad.wire.pb.etcdserverpb.HashKVRequest;
-import dev.akkad.wire.pb.etcdserverpb.HashKVResponse;
-import dev.akkad.wire.pb.etcdserverpb.MemberAddRequest;
-import dev.akkad.wire.pb.etcdserverpb.MemberRemoveRequest;
-import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
-import dev.akkad.wire.pb.etcdserverpb.StatusRequest;
-import dev.akkad.wire.pb.etcdserverpb.StatusResponse;
+import dev.akkad.machine.wire.pb.etcdserverpb.CompactionRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.DeleteRangeRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.HashKVRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.HashKVResponse;
+import dev.akkad.machine.wire.pb.etcdserverpb.MemberAddRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.MemberRemoveRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.RangeRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.StatusRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.StatusResponse;
+import dev.akkad.tools.client.Connection;
+import dev.akkad.tools.client.Loops;
+import dev.akkad.tools.client.OneCall;
+import dev.akkad.tools.client.Rpcs.ClusterCalls;
+import dev.akkad.tools.client.Rpcs.KvCalls;
+import dev.akkad.tools.client.Rpcs.MaintenanceCalls;
+import dev.akkad.tools.print.Prefixes;
 import java.util.List;
 
 /** Queries to single members, outside the measured window. */

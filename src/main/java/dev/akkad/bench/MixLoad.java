@@ -1,6 +1,6 @@
 package dev.akkad.bench;
 
-import dev.akkad.client.Connection;
+import dev.akkad.tools.client.Connection;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;

@@ -1,13 +1,13 @@
 package dev.akkad.bench;
 
 import com.google.protobuf.ByteString;
-import dev.akkad.wire.pb.etcdserverpb.Compare;
-import dev.akkad.wire.pb.etcdserverpb.DeleteRangeRequest;
-import dev.akkad.wire.pb.etcdserverpb.PutRequest;
-import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
-import dev.akkad.wire.pb.etcdserverpb.RequestOp;
-import dev.akkad.wire.pb.etcdserverpb.TxnRequest;
-import dev.akkad.wire.pb.etcdserverpb.WatchCreateRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.Compare;
+import dev.akkad.machine.wire.pb.etcdserverpb.DeleteRangeRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.PutRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.RangeRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.RequestOp;
+import dev.akkad.machine.wire.pb.etcdserverpb.TxnRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.WatchCreateRequest;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,12 +1,12 @@
 package dev.akkad.bench;
 
-import dev.akkad.client.Connection;
-import dev.akkad.client.Exchange;
-import dev.akkad.client.Rpcs.WatchCalls;
-import dev.akkad.wire.GrpcCode;
-import dev.akkad.wire.pb.etcdserverpb.WatchCreateRequest;
-import dev.akkad.wire.pb.etcdserverpb.WatchProgressRequest;
-import dev.akkad.wire.pb.etcdserverpb.WatchRequest;
+import dev.akkad.machine.wire.GrpcCode;
+import dev.akkad.machine.wire.pb.etcdserverpb.WatchCreateRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.WatchProgressRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.WatchRequest;
+import dev.akkad.tools.client.Connection;
+import dev.akkad.tools.client.Exchange;
+import dev.akkad.tools.client.Rpcs.WatchCalls;
 import io.netty.buffer.ByteBuf;
 import java.util.ArrayDeque;
 import java.util.List;

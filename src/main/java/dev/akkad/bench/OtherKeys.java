@@ -1,14 +1,14 @@
 package dev.akkad.bench;
 
 import com.google.protobuf.ByteString;
-import dev.akkad.client.Connection;
-import dev.akkad.client.OneCall;
-import dev.akkad.client.Rpcs.KvCalls;
-import dev.akkad.wire.pb.etcdserverpb.Compare;
-import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
-import dev.akkad.wire.pb.etcdserverpb.RangeResponse;
-import dev.akkad.wire.pb.etcdserverpb.ResponseOp;
-import dev.akkad.wire.pb.etcdserverpb.TxnRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.Compare;
+import dev.akkad.machine.wire.pb.etcdserverpb.RangeRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.RangeResponse;
+import dev.akkad.machine.wire.pb.etcdserverpb.ResponseOp;
+import dev.akkad.machine.wire.pb.etcdserverpb.TxnRequest;
+import dev.akkad.tools.client.Connection;
+import dev.akkad.tools.client.OneCall;
+import dev.akkad.tools.client.Rpcs.KvCalls;
 import java.util.List;
 
 /** The keys that no benchmark writes. A compaction would erase their history too. */

@@ -1,6 +1,6 @@
 package dev.akkad.bench;
 
-import dev.akkad.wire.GrpcCode;
+import dev.akkad.machine.wire.GrpcCode;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;

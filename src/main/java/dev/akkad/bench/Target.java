@@ -1,8 +1,8 @@
 package dev.akkad.bench;
 
-import dev.akkad.client.Connection;
-import dev.akkad.client.Endpoint;
-import dev.akkad.client.Loops;
+import dev.akkad.tools.client.Connection;
+import dev.akkad.tools.client.Endpoint;
+import dev.akkad.tools.client.Loops;
 import io.netty.channel.EventLoop;
 import java.net.InetSocketAddress;
 import java.util.List;

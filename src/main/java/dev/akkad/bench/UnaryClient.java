@@ -1,8 +1,8 @@
 package dev.akkad.bench;
 
-import dev.akkad.client.Connection;
-import dev.akkad.client.Exchange;
-import dev.akkad.wire.GrpcCode;
+import dev.akkad.machine.wire.GrpcCode;
+import dev.akkad.tools.client.Connection;
+import dev.akkad.tools.client.Exchange;
 import io.netty.buffer.ByteBuf;
 
 /** A client of unary calls. */

@@ -1,13 +1,13 @@
 package dev.akkad.bench;
 
 import com.google.protobuf.ByteString;
-import dev.akkad.client.Connection;
-import dev.akkad.client.Rpcs.KvCalls;
-import dev.akkad.wire.pb.etcdserverpb.Compare;
-import dev.akkad.wire.pb.etcdserverpb.PutRequest;
-import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
-import dev.akkad.wire.pb.etcdserverpb.RequestOp;
-import dev.akkad.wire.pb.etcdserverpb.TxnRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.Compare;
+import dev.akkad.machine.wire.pb.etcdserverpb.PutRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.RangeRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.RequestOp;
+import dev.akkad.machine.wire.pb.etcdserverpb.TxnRequest;
+import dev.akkad.tools.client.Connection;
+import dev.akkad.tools.client.Rpcs.KvCalls;
 import io.netty.buffer.ByteBuf;
 import java.util.HashMap;
 import java.util.Map;

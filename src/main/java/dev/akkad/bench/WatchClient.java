@@ -1,9 +1,9 @@
 package dev.akkad.bench;
 
-import dev.akkad.client.Connection;
-import dev.akkad.client.Exchange;
-import dev.akkad.client.Rpcs.KvCalls;
-import dev.akkad.wire.GrpcCode;
+import dev.akkad.machine.wire.GrpcCode;
+import dev.akkad.tools.client.Connection;
+import dev.akkad.tools.client.Exchange;
+import dev.akkad.tools.client.Rpcs.KvCalls;
 import io.netty.buffer.ByteBuf;
 
 /** Puts a key and waits for the answer and for one event from each watcher. */

@@ -1,10 +1,10 @@
 package dev.akkad.bench;
 
 import com.google.protobuf.ByteString;
-import dev.akkad.client.Connection;
-import dev.akkad.wire.pb.etcdserverpb.PutRequest;
-import dev.akkad.wire.pb.etcdserverpb.WatchCreateRequest;
-import dev.akkad.wire.pb.etcdserverpb.WatchRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.PutRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.WatchCreateRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.WatchRequest;
+import dev.akkad.tools.client.Connection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

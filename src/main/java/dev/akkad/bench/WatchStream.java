@@ -1,9 +1,9 @@
 package dev.akkad.bench;
 
-import dev.akkad.client.Connection;
-import dev.akkad.client.Exchange;
-import dev.akkad.client.Rpcs.WatchCalls;
-import dev.akkad.wire.GrpcCode;
+import dev.akkad.machine.wire.GrpcCode;
+import dev.akkad.tools.client.Connection;
+import dev.akkad.tools.client.Exchange;
+import dev.akkad.tools.client.Rpcs.WatchCalls;
 import io.netty.buffer.ByteBuf;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -1,6 +1,6 @@
 package dev.akkad.bench;
 
-import dev.akkad.client.Connection;
+import dev.akkad.tools.client.Connection;
 import java.util.List;
 
 /** What the clients of one run do. */

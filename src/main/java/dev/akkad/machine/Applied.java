@@ -1,9 +1,9 @@
 package dev.akkad.machine;
 
+import dev.akkad.machine.mvcc.Event;
+import dev.akkad.machine.mvcc.Keyspace;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Response;
-import dev.akkad.mvcc.Event;
-import dev.akkad.mvcc.Keyspace;
 import java.util.List;
 
 /**

@@ -1,10 +1,11 @@
 package dev.akkad.machine;
 
-import dev.akkad.auth.Accounts;
-import dev.akkad.auth.Permission;
-import dev.akkad.auth.Role;
-import dev.akkad.auth.User;
 import dev.akkad.base.Bytes;
+import dev.akkad.machine.auth.Accounts;
+import dev.akkad.machine.auth.Permission;
+import dev.akkad.machine.auth.Role;
+import dev.akkad.machine.auth.User;
+import dev.akkad.machine.mvcc.Keyspace;
 import dev.akkad.machine.request.AuthRequest;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
@@ -12,7 +13,6 @@ import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
 import dev.akkad.machine.storage.MachineStore;
 import dev.akkad.machine.storage.MachineStore.Bucket;
-import dev.akkad.mvcc.Keyspace;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,16 +1,16 @@
 package dev.akkad.machine;
 
-import dev.akkad.auth.Accounts;
-import dev.akkad.auth.Permission;
-import dev.akkad.auth.User;
 import dev.akkad.base.Bytes;
-import dev.akkad.lease.Leases;
+import dev.akkad.machine.auth.Accounts;
+import dev.akkad.machine.auth.Permission;
+import dev.akkad.machine.auth.User;
+import dev.akkad.machine.lease.Leases;
+import dev.akkad.machine.mvcc.KeyRange;
 import dev.akkad.machine.request.AuthRequest;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Principal;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.StandbyRequest;
-import dev.akkad.mvcc.KeyRange;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,9 @@
 package dev.akkad.machine;
 
-import dev.akkad.lease.Lease;
-import dev.akkad.lease.Leases;
 import dev.akkad.machine.kv.KvApplier;
+import dev.akkad.machine.lease.Lease;
+import dev.akkad.machine.lease.Leases;
+import dev.akkad.machine.mvcc.Keyspace;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
@@ -10,7 +11,6 @@ import dev.akkad.machine.request.Response;
 import dev.akkad.machine.request.StandbyRequest;
 import dev.akkad.machine.storage.MachineStore;
 import dev.akkad.machine.storage.MachineStore.Bucket;
-import dev.akkad.mvcc.Keyspace;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package dev.akkad.machine;
 
-import dev.akkad.lease.Lease;
+import dev.akkad.machine.lease.Lease;
 
 /** A lease granted or revoked by an entry; the lease timers follow these. */
 public sealed interface LeaseChange {

@@ -1,8 +1,8 @@
 package dev.akkad.machine;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.lease.Checkpoint;
-import dev.akkad.lease.Leases;
+import dev.akkad.machine.lease.Checkpoint;
+import dev.akkad.machine.lease.Leases;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.storage.MachineStore;
 import dev.akkad.machine.storage.MachineStore.Bucket;

@@ -1,6 +1,7 @@
 package dev.akkad.machine;
 
 import dev.akkad.machine.kv.KvApplier;
+import dev.akkad.machine.mvcc.Keyspace;
 import dev.akkad.machine.request.AuthRequest;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
@@ -10,7 +11,6 @@ import dev.akkad.machine.request.StandbyRequest;
 import dev.akkad.machine.storage.BackupRecord;
 import dev.akkad.machine.storage.CompactionRecords;
 import dev.akkad.machine.storage.MetaRecords;
-import dev.akkad.mvcc.Keyspace;
 
 /** The last layer of the apply chain: dispatches each kind of request. */
 final class RequestApplier implements Applier {

@@ -1,6 +1,8 @@
 package dev.akkad.machine;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.machine.mvcc.Event;
+import dev.akkad.machine.mvcc.Keyspace;
 import dev.akkad.machine.request.AuthRequest;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
@@ -11,8 +13,6 @@ import dev.akkad.machine.request.StandbyRequest;
 import dev.akkad.machine.request.StandbyState;
 import dev.akkad.machine.storage.LineageRecords;
 import dev.akkad.machine.storage.MachineStore;
-import dev.akkad.mvcc.Event;
-import dev.akkad.mvcc.Keyspace;
 import java.util.ArrayList;
 import java.util.List;
 

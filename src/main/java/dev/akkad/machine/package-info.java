@@ -7,6 +7,9 @@
  * {@code AuthLayer}, then {@code RequestApplier} dispatches it. {@code RequestRules} validates it before it is
  * proposed, {@code AuthRules} holds the permission rules, and {@code Reads} serves what bypasses the log.
  *
+ * <p>Its parts are {@code mvcc} for the keys, {@code lease}, {@code auth} and {@code lineage}. {@code wire} converts
+ * their types to and from protobuf.
+ *
  * <p>Rules:
  *
  * <ul>

@@ -1,6 +1,6 @@
 package dev.akkad.member;
 
-import dev.akkad.lineage.Lineage;
+import dev.akkad.machine.lineage.Lineage;
 
 /**
  * What one member knows of its history and its autopilot.

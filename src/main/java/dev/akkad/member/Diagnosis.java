@@ -1,10 +1,10 @@
 package dev.akkad.member;
 
-import dev.akkad.lineage.Lineage;
+import dev.akkad.machine.lineage.Lineage;
 import dev.akkad.machine.request.Outcome;
-import dev.akkad.member.time.Clock;
-import dev.akkad.member.verdict.BackupState;
-import dev.akkad.member.verdict.ClusterView;
+import dev.akkad.member.health.verdict.BackupState;
+import dev.akkad.member.health.verdict.ClusterView;
+import dev.akkad.member.runtime.time.Clock;
 import java.util.function.Supplier;
 
 /** What a member can say about itself. Nothing here needs a leader, or checks permissions. Thread-safe. */

@@ -1,13 +1,13 @@
 package dev.akkad.member;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.heap.HeapPool;
-import dev.akkad.heap.ReadPins;
+import dev.akkad.base.heap.HeapPool;
+import dev.akkad.base.heap.ReadPins;
 import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.machine.request.Request;
 import dev.akkad.member.auth.Credentials;
-import dev.akkad.member.meter.MemberMeters;
-import dev.akkad.member.verdict.PairStatus;
+import dev.akkad.member.health.meter.MemberMeters;
+import dev.akkad.member.health.verdict.PairStatus;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,11 +1,11 @@
 package dev.akkad.member;
 
+import dev.akkad.machine.mvcc.KeyRange;
 import dev.akkad.machine.request.MemberChange;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Privilege;
 import dev.akkad.machine.request.Request;
 import dev.akkad.member.auth.Credentials;
-import dev.akkad.mvcc.KeyRange;
 import java.util.List;
 
 /**

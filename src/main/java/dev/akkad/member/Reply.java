@@ -1,6 +1,6 @@
 package dev.akkad.member;
 
-import dev.akkad.heap.Reservation;
+import dev.akkad.base.heap.Reservation;
 import dev.akkad.machine.Applied;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package dev.akkad.member;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.heap.Reservation;
+import dev.akkad.base.heap.Reservation;
 import dev.akkad.machine.request.EtcdError;
 
 /** Receives a {@link SnapshotStream}, on the thread that reads the store; must not block. */

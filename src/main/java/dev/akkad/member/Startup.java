@@ -1,9 +1,9 @@
 package dev.akkad.member;
 
-import dev.akkad.member.verdict.FailoverRules;
-import dev.akkad.member.verdict.Finding;
-import dev.akkad.member.verdict.PairStatus;
-import dev.akkad.member.verdict.Verdicts;
+import dev.akkad.member.health.verdict.FailoverRules;
+import dev.akkad.member.health.verdict.Finding;
+import dev.akkad.member.health.verdict.PairStatus;
+import dev.akkad.member.health.verdict.Verdicts;
 import java.util.Optional;
 
 /**

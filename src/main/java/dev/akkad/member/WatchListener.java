@@ -1,10 +1,10 @@
 package dev.akkad.member;
 
-import dev.akkad.heap.WatchMemory;
-import dev.akkad.mvcc.Event;
-import dev.akkad.mvcc.KeyValue;
-import dev.akkad.mvcc.Revision;
-import dev.akkad.wire.WatchWire;
+import dev.akkad.base.heap.WatchMemory;
+import dev.akkad.machine.mvcc.Event;
+import dev.akkad.machine.mvcc.KeyValue;
+import dev.akkad.machine.mvcc.Revision;
+import dev.akkad.machine.wire.WatchWire;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;

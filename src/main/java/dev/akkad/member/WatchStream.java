@@ -1,6 +1,6 @@
 package dev.akkad.member;
 
-import dev.akkad.mvcc.KeyRange;
+import dev.akkad.machine.mvcc.KeyRange;
 
 /**
  * The client port's end of one watch stream. Calls return at once and are processed in order.

@@ -1,10 +1,19 @@
 /**
- * The interface between the client port and a member: calls, responses and streams. Start with
- * {@link dev.akkad.member.Member}.
+ * One member of a cluster, as a tree of actors. Four of them do its work:
  *
- * <p>Every call is thread-safe and returns at once; its {@link dev.akkad.member.Reply} is completed exactly once. The
- * actors behind it are in the subpackages: {@code node} assembles them, {@code consensus} runs Raft, and
- * {@code keyspace} applies the log. They depend on this package, not the other way round.
+ * <ul>
+ *   <li>{@code consensus.RaftMember} elects a leader, and replicates the log.
+ *   <li>{@code keyspace.KeyspaceActor} applies the log to the keys.
+ *   <li>{@code lease.LeaseManager} renews leases, and lets them expire.
+ *   <li>{@code watch.WatchSession} serves one stream of watches.
+ * </ul>
+ *
+ * <p>{@code node.MemberGuardian} starts them. They reach other members through {@code peer}, and run on
+ * {@code runtime}. {@code membership} decides who belongs to the cluster, {@code auth} who is calling, and
+ * {@code health} what is wrong.
+ *
+ * <p>This package itself holds what a member offers to the client port. Start with {@link dev.akkad.member.Member}.
+ * Every call is thread-safe and returns at once, and its {@link dev.akkad.member.Reply} is completed exactly once.
  */
 @NullMarked
 package dev.akkad.member;

@@ -3,9 +3,9 @@ package dev.akkad.server;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.akkad.base.Shell;
-import dev.akkad.input.FileText;
-import dev.akkad.member.join.Pilot;
-import dev.akkad.member.system.FreshThread;
+import dev.akkad.base.input.FileText;
+import dev.akkad.member.membership.join.Pilot;
+import dev.akkad.member.runtime.system.FreshThread;
 import dev.akkad.server.config.ServerSettings;
 import dev.akkad.server.flags.Flags;
 import java.io.BufferedReader;
@@ -71,7 +71,7 @@ final class BackupInquiry implements Pilot.Backup {
                         own
                                 + File.pathSeparator
                                 + Path.of(own.split(File.pathSeparator, 2)[0]).resolveSibling("s3/*"),
-                        "dev.akkad.cli.Akkadutl",
+                        "dev.akkad.tools.cli.Akkadutl",
                         "backup",
                         "holds",
                         file.toAbsolutePath().toString())

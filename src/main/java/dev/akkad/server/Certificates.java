@@ -1,16 +1,16 @@
 package dev.akkad.server;
 
 import dev.akkad.api.port.PortLoop;
-import dev.akkad.member.meter.Guard;
-import dev.akkad.member.meter.PortMeters;
-import dev.akkad.member.system.FreshThread;
+import dev.akkad.base.tls.SelfSigned;
+import dev.akkad.base.tls.TlsContext;
+import dev.akkad.base.tls.TlsException;
+import dev.akkad.base.tls.TlsFiles;
+import dev.akkad.base.tls.TlsSettings;
+import dev.akkad.member.health.meter.Guard;
+import dev.akkad.member.health.meter.PortMeters;
+import dev.akkad.member.runtime.system.FreshThread;
 import dev.akkad.server.config.TransportSecurity;
 import dev.akkad.server.flags.StartupException;
-import dev.akkad.tls.SelfSigned;
-import dev.akkad.tls.TlsContext;
-import dev.akkad.tls.TlsException;
-import dev.akkad.tls.TlsFiles;
-import dev.akkad.tls.TlsSettings;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Instant;

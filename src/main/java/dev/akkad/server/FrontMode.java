@@ -1,12 +1,12 @@
 package dev.akkad.server;
 
-import dev.akkad.lineage.Lineage;
+import dev.akkad.machine.lineage.Lineage;
+import dev.akkad.machine.mvcc.Keyspace;
 import dev.akkad.machine.request.Response;
 import dev.akkad.machine.request.StandbyState;
 import dev.akkad.machine.request.StandbyState.Mode;
 import dev.akkad.machine.storage.LineageRecords;
 import dev.akkad.machine.storage.MachineStore;
-import dev.akkad.mvcc.Keyspace;
 import dev.akkad.store.DataDir;
 import dev.akkad.store.RestoreArea;
 import dev.akkad.store.state.TableStore;

@@ -1,8 +1,8 @@
 package dev.akkad.server;
 
 import dev.akkad.machine.request.MemberRecord;
-import dev.akkad.member.port.Probe;
-import dev.akkad.member.remote.Roster;
+import dev.akkad.member.peer.port.Probe;
+import dev.akkad.member.peer.remote.Roster;
 import dev.akkad.store.directory.Identity;
 import java.util.Collections;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.akkad.server;
 
 import dev.akkad.member.node.MemberSystem;
-import dev.akkad.member.system.FreshThread;
+import dev.akkad.member.runtime.system.FreshThread;
 import dev.akkad.server.config.ServerSettings;
 import dev.akkad.server.flags.EtcdUrl;
 import dev.akkad.store.directory.Identity;

@@ -1,9 +1,9 @@
 package dev.akkad.server;
 
 import dev.akkad.machine.request.MemberRecord;
-import dev.akkad.member.port.Inquiry;
-import dev.akkad.member.remote.RemoteSettings;
-import dev.akkad.member.remote.Roster;
+import dev.akkad.member.peer.port.Inquiry;
+import dev.akkad.member.peer.remote.RemoteSettings;
+import dev.akkad.member.peer.remote.Roster;
 import dev.akkad.server.config.InitialCluster;
 import dev.akkad.server.config.ServerSettings;
 import dev.akkad.server.flags.EtcdUrl;

@@ -1,12 +1,12 @@
 package dev.akkad.server;
 
-import dev.akkad.lab.Lab;
 import dev.akkad.member.FaultApi;
 import dev.akkad.member.node.Inspection;
 import dev.akkad.member.node.PortDecorator;
 import dev.akkad.server.config.LabFlags;
 import dev.akkad.server.config.ServerSettings;
 import dev.akkad.server.flags.StartupException;
+import dev.akkad.server.lab.Lab;
 import java.io.IOException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package dev.akkad.server;
 
-import dev.akkad.input.FileText;
+import dev.akkad.base.input.FileText;
 import dev.akkad.server.config.DiscoveryService;
 import dev.akkad.server.config.ServerSettings;
 import dev.akkad.server.config.SettingsReader;

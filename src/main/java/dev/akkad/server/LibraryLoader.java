@@ -35,7 +35,7 @@ final class LibraryLoader extends URLClassLoader {
     }
 
     static ClassLoader storage() throws IOException, URISyntaxException {
-        return of("s3", List.of("dev.akkad.backup.storage.", "dev.akkad.backup.Pulse", "software.amazon."));
+        return of("s3", List.of("dev.akkad.tools.backup.storage.", "dev.akkad.tools.backup.Pulse", "software.amazon."));
     }
 
     /** One for all members of the process. */

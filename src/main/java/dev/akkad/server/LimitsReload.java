@@ -4,7 +4,7 @@ import dev.akkad.api.limit.ClientLimits;
 import dev.akkad.api.limit.LimitRule;
 import dev.akkad.base.Bytes;
 import dev.akkad.base.Checks;
-import dev.akkad.input.FileText;
+import dev.akkad.base.input.FileText;
 import dev.akkad.server.config.LimitsFile;
 import dev.akkad.server.flags.StartupException;
 import java.io.IOException;

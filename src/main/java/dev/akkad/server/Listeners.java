@@ -2,10 +2,10 @@ package dev.akkad.server;
 
 import dev.akkad.api.call.ListenAddress;
 import dev.akkad.api.call.ListenAddress.Option;
+import dev.akkad.base.tls.TlsContext;
 import dev.akkad.server.config.ClientSettings;
 import dev.akkad.server.config.FrontUrl;
 import dev.akkad.server.flags.EtcdUrl;
-import dev.akkad.tls.TlsContext;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;

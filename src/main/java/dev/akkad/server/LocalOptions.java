@@ -1,7 +1,7 @@
 package dev.akkad.server;
 
-import dev.akkad.input.GoParse;
-import dev.akkad.input.TypedPaths;
+import dev.akkad.base.input.GoParse;
+import dev.akkad.base.input.TypedPaths;
 import dev.akkad.server.config.LabFlags;
 import dev.akkad.server.config.OversightFlags;
 import dev.akkad.server.config.ServerSettings;

@@ -1,6 +1,6 @@
 package dev.akkad.server;
 
-import dev.akkad.input.TypedPaths;
+import dev.akkad.base.input.TypedPaths;
 import dev.akkad.server.config.ServerSettings;
 import dev.akkad.server.config.SettingsReader;
 import dev.akkad.server.flags.CommandLine;

@@ -1,10 +1,10 @@
 package dev.akkad.server;
 
-import dev.akkad.input.FileText;
+import dev.akkad.base.input.FileText;
+import dev.akkad.member.membership.recovery.Lookout;
+import dev.akkad.member.membership.recovery.Sighting;
 import dev.akkad.member.node.MemberSystem;
-import dev.akkad.member.recovery.Lookout;
-import dev.akkad.member.recovery.Sighting;
-import dev.akkad.member.system.FreshThread;
+import dev.akkad.member.runtime.system.FreshThread;
 import dev.akkad.server.config.BackupLocation;
 import dev.akkad.server.config.ServerSettings;
 import java.io.IOException;
@@ -55,7 +55,7 @@ record MemberLookout(ServerSettings settings, CompletableFuture<MemberSystem> st
         try {
             ClassLoader storage = LibraryLoader.storage();
             Thread.currentThread().setContextClassLoader(storage); // the SDK looks for its parts there
-            return (boolean) storage.loadClass("dev.akkad.backup.Pulse")
+            return (boolean) storage.loadClass("dev.akkad.tools.backup.Pulse")
                     .getMethod("advances", Path.class)
                     .invoke(null, file);
         } catch (IOException | URISyntaxException | ReflectiveOperationException e) {

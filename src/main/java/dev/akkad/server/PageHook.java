@@ -1,12 +1,12 @@
 package dev.akkad.server;
 
 import dev.akkad.api.call.Oversight;
+import dev.akkad.api.console.PageServer;
+import dev.akkad.base.tls.TlsContext;
 import dev.akkad.member.node.Inspection;
-import dev.akkad.page.PageServer;
 import dev.akkad.server.config.PageAccess;
 import dev.akkad.server.config.ServerSettings;
 import dev.akkad.server.flags.EtcdUrl;
-import dev.akkad.tls.TlsContext;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

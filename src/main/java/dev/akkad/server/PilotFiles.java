@@ -2,7 +2,7 @@ package dev.akkad.server;
 
 import dev.akkad.base.Shell;
 import dev.akkad.machine.storage.LineageRecords;
-import dev.akkad.member.join.JoinFiles;
+import dev.akkad.member.membership.join.JoinFiles;
 import dev.akkad.server.config.ServerSettings;
 import dev.akkad.store.DataDir;
 import dev.akkad.store.directory.Identity;

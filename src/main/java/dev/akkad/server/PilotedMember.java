@@ -1,15 +1,15 @@
 package dev.akkad.server;
 
 import dev.akkad.member.ExitReason;
-import dev.akkad.member.join.JoinHandler;
-import dev.akkad.member.join.JoinTransport;
-import dev.akkad.member.join.Pilot;
+import dev.akkad.member.membership.join.JoinHandler;
+import dev.akkad.member.membership.join.JoinTransport;
+import dev.akkad.member.membership.join.Pilot;
 import dev.akkad.member.node.LastWrites;
-import dev.akkad.member.port.Inquiry;
-import dev.akkad.member.port.PeerPort;
-import dev.akkad.member.remote.ClusterNode;
-import dev.akkad.member.system.Secrets;
-import dev.akkad.member.system.SystemClock;
+import dev.akkad.member.peer.port.Inquiry;
+import dev.akkad.member.peer.port.PeerPort;
+import dev.akkad.member.peer.remote.ClusterNode;
+import dev.akkad.member.runtime.system.Secrets;
+import dev.akkad.member.runtime.system.SystemClock;
 import dev.akkad.server.config.BackupLocation;
 import dev.akkad.server.config.PeerSettings;
 import dev.akkad.server.config.ServerSettings;

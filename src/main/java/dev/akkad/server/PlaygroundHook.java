@@ -1,8 +1,8 @@
 package dev.akkad.server;
 
-import dev.akkad.page.playground.ChildProcess;
-import dev.akkad.page.playground.PlaygroundServer;
-import dev.akkad.page.playground.Target;
+import dev.akkad.api.console.playground.ChildProcess;
+import dev.akkad.api.console.playground.PlaygroundServer;
+import dev.akkad.api.console.playground.Target;
 import dev.akkad.server.config.ServerSettings;
 import dev.akkad.server.flags.EtcdUrl;
 import dev.akkad.server.flags.ExitCode;

@@ -1,8 +1,8 @@
 package dev.akkad.server;
 
-import dev.akkad.member.port.Inquiry;
-import dev.akkad.member.recovery.Sighting;
-import dev.akkad.member.remote.RemoteSettings;
+import dev.akkad.member.membership.recovery.Sighting;
+import dev.akkad.member.peer.port.Inquiry;
+import dev.akkad.member.peer.remote.RemoteSettings;
 import dev.akkad.server.config.ServerSettings;
 import dev.akkad.server.flags.EtcdUrl;
 import dev.akkad.store.DataDir;

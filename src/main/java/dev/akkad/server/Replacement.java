@@ -2,8 +2,8 @@ package dev.akkad.server;
 
 import dev.akkad.base.Shell;
 import dev.akkad.machine.request.MemberRecord;
-import dev.akkad.member.port.Probe;
-import dev.akkad.member.remote.Roster;
+import dev.akkad.member.peer.port.Probe;
+import dev.akkad.member.peer.remote.Roster;
 import dev.akkad.server.config.ServerSettings;
 import dev.akkad.server.flags.EtcdUrl;
 import dev.akkad.store.DataDir;

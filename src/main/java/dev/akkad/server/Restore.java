@@ -1,11 +1,11 @@
 package dev.akkad.server;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.heap.HeapPlan;
+import dev.akkad.base.heap.HeapPlan;
+import dev.akkad.machine.mvcc.HistoryCheck;
 import dev.akkad.machine.request.MemberRecord;
-import dev.akkad.member.codec.EventCodec;
-import dev.akkad.member.recovery.Notes;
-import dev.akkad.mvcc.HistoryCheck;
+import dev.akkad.member.membership.recovery.Notes;
+import dev.akkad.member.peer.codec.EventCodec;
 import dev.akkad.raft.HardState;
 import dev.akkad.raft.Membership;
 import dev.akkad.raft.RaftEvent;

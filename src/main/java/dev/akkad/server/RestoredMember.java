@@ -1,6 +1,6 @@
 package dev.akkad.server;
 
-import dev.akkad.input.Typed;
+import dev.akkad.base.input.Typed;
 import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.server.config.ClusterIds;
 import dev.akkad.server.config.InitialCluster;

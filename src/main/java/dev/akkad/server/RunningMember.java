@@ -2,7 +2,7 @@ package dev.akkad.server;
 
 import dev.akkad.member.ExitReason;
 import dev.akkad.member.node.LastWrites;
-import dev.akkad.member.remote.ClusterNode;
+import dev.akkad.member.peer.remote.ClusterNode;
 import dev.akkad.server.flags.EtcdUrl;
 import dev.akkad.store.directory.Supersession;
 import java.util.List;

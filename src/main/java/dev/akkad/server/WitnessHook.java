@@ -1,7 +1,7 @@
 package dev.akkad.server;
 
-import dev.akkad.input.FileText;
-import dev.akkad.member.witness.WitnessStore;
+import dev.akkad.base.input.FileText;
+import dev.akkad.member.consensus.witness.WitnessStore;
 import dev.akkad.server.config.BackupLocation;
 import dev.akkad.server.config.ServerSettings;
 import dev.akkad.server.flags.StartupException;
@@ -37,7 +37,7 @@ final class WitnessHook {
                 .toList();
         try {
             return Optional.of((WitnessStore) LibraryLoader.storage()
-                    .loadClass("dev.akkad.backup.storage.WitnessFile")
+                    .loadClass("dev.akkad.tools.backup.storage.WitnessFile")
                     .getMethod("open", Path.class, Path.class, List.class)
                     .invoke(null, file, backup == null ? null : backup.file(), data));
         } catch (IOException | URISyntaxException | ReflectiveOperationException | LinkageError e) {

@@ -1,7 +1,8 @@
 package dev.akkad.sim;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.lease.Lease;
+import dev.akkad.machine.lease.Lease;
+import dev.akkad.machine.mvcc.KeyRange;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
@@ -9,11 +10,10 @@ import dev.akkad.machine.storage.MachineStore;
 import dev.akkad.member.ExitReason;
 import dev.akkad.member.MemberAccess;
 import dev.akkad.member.WatchStream;
-import dev.akkad.member.codec.CodecException;
-import dev.akkad.member.codec.EventCodec;
 import dev.akkad.member.consensus.RaftTuning;
-import dev.akkad.member.supervision.ActorKind;
-import dev.akkad.mvcc.KeyRange;
+import dev.akkad.member.peer.codec.CodecException;
+import dev.akkad.member.peer.codec.EventCodec;
+import dev.akkad.member.runtime.supervision.ActorKind;
 import dev.akkad.raft.Entry;
 import dev.akkad.raft.RaftEvent;
 import dev.akkad.sim.cutover.CutOvers;

@@ -3,7 +3,7 @@ package dev.akkad.store;
 import static dev.akkad.store.level.Tenancy.own;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.lineage.Lineage;
+import dev.akkad.machine.lineage.Lineage;
 import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.store.directory.DataDirLayout;
 import dev.akkad.store.directory.DataDirLockedException;

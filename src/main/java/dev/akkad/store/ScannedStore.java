@@ -1,9 +1,9 @@
 package dev.akkad.store;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.machine.mvcc.Revision;
+import dev.akkad.machine.mvcc.RevisionCodec;
 import dev.akkad.machine.storage.MachineStore;
-import dev.akkad.mvcc.Revision;
-import dev.akkad.mvcc.RevisionCodec;
 import dev.akkad.store.bolt.BoltFile;
 import dev.akkad.store.records.Buckets;
 import dev.akkad.store.records.StoreFormat;

@@ -1,19 +1,19 @@
 package dev.akkad.store;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.lease.Lease;
-import dev.akkad.lineage.Lineage;
 import dev.akkad.machine.Fences;
+import dev.akkad.machine.lease.Lease;
+import dev.akkad.machine.lineage.Lineage;
+import dev.akkad.machine.mvcc.KeyValue;
+import dev.akkad.machine.mvcc.KeyValueCodec;
+import dev.akkad.machine.mvcc.Keyspace;
+import dev.akkad.machine.mvcc.Revision;
+import dev.akkad.machine.mvcc.RevisionCodec;
 import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.machine.request.Protocol;
 import dev.akkad.machine.request.StandbyState;
 import dev.akkad.machine.storage.LineageRecords;
 import dev.akkad.machine.storage.MachineStore.Bucket;
-import dev.akkad.mvcc.KeyValue;
-import dev.akkad.mvcc.KeyValueCodec;
-import dev.akkad.mvcc.Keyspace;
-import dev.akkad.mvcc.Revision;
-import dev.akkad.mvcc.RevisionCodec;
 import dev.akkad.store.bolt.BoltDamagedException;
 import dev.akkad.store.bolt.BoltFile;
 import dev.akkad.store.level.DamagedException;

@@ -13,9 +13,9 @@ import dev.akkad.api.call.Frames;
 import dev.akkad.api.call.ListenAddress;
 import dev.akkad.api.port.PortThreads;
 import dev.akkad.base.Bytes;
+import dev.akkad.machine.mvcc.KeyValue;
 import dev.akkad.machine.request.Response;
-import dev.akkad.mvcc.KeyValue;
-import dev.akkad.wire.pb.etcdserverpb.PutRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.PutRequest;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
@@ -242,7 +242,7 @@ final class ConnectionRulesTest {
     @Test
     void aStreamThatIsNotReadHoldsUpNoOtherOnItsConnection() throws InterruptedException {
         HttpClientConnection connection = connect(wideClient);
-        // Vert.x 5.1 does not apply the client's option to this connection, and wants this call on its event loop.
+        // Vert.x does not apply the client's option to this connection, and wants this call on its event loop.
         PortFixture.await(connection.request().onSuccess(unused -> connection.setWindowSize(256 * 1024)));
         HttpClientRequest stalled =
                 request(connection, "/etcdserverpb.Watch/Watch").setChunked(true);

@@ -9,7 +9,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.akkad.Group;
 import dev.akkad.Slow;
 import dev.akkad.machine.Machine;
-import dev.akkad.wire.pb.etcdserverpb.RpcProto;
+import dev.akkad.machine.wire.pb.etcdserverpb.RpcProto;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.util.List;

@@ -1,8 +1,9 @@
 package dev.akkad.api;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.heap.HeapPlan;
-import dev.akkad.heap.HeapPool;
+import dev.akkad.base.heap.HeapPlan;
+import dev.akkad.base.heap.HeapPool;
+import dev.akkad.machine.mvcc.KeyRange;
 import dev.akkad.machine.request.AuthRequest;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.MemberChange;
@@ -22,9 +23,8 @@ import dev.akkad.member.Startup;
 import dev.akkad.member.WatchListener;
 import dev.akkad.member.WatchStream;
 import dev.akkad.member.auth.Credentials;
-import dev.akkad.member.meter.MemberMeters;
-import dev.akkad.member.verdict.PairStatus;
-import dev.akkad.mvcc.KeyRange;
+import dev.akkad.member.health.meter.MemberMeters;
+import dev.akkad.member.health.verdict.PairStatus;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;

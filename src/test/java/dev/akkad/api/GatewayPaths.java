@@ -2,9 +2,9 @@ package dev.akkad.api;
 
 import com.google.api.AnnotationsProto;
 import com.google.api.HttpRule;
-import dev.akkad.wire.pb.etcdserverpb.RpcProto;
-import dev.akkad.wire.pb.v3electionpb.V3ElectionProto;
-import dev.akkad.wire.pb.v3lockpb.V3LockProto;
+import dev.akkad.machine.wire.pb.etcdserverpb.RpcProto;
+import dev.akkad.machine.wire.pb.v3electionpb.V3ElectionProto;
+import dev.akkad.machine.wire.pb.v3lockpb.V3LockProto;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -12,13 +12,13 @@ import dev.akkad.api.http.JsonText;
 import dev.akkad.api.metrics.Metrics;
 import dev.akkad.api.metrics.ServerVersion;
 import dev.akkad.base.Bytes;
-import dev.akkad.heap.Budget;
+import dev.akkad.base.heap.Budget;
+import dev.akkad.machine.mvcc.KeyValue;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
-import dev.akkad.mvcc.KeyValue;
-import dev.akkad.wire.GrpcCode;
-import dev.akkad.wire.GrpcErrors;
+import dev.akkad.machine.wire.GrpcCode;
+import dev.akkad.machine.wire.GrpcErrors;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpMethod;
@@ -357,7 +357,7 @@ final class GatewayTest {
     }
 
     private static long length(KeyValue kv, int count) {
-        int one = JsonText.print(dev.akkad.wire.KeyValues.proto(kv)).length;
+        int one = JsonText.print(dev.akkad.machine.wire.KeyValues.proto(kv)).length;
         return ("{" + HEADER + ",\"kvs\":[],\"count\":\"" + count + "\"}").length() + (long) count * (one + 1) - 1;
     }
 

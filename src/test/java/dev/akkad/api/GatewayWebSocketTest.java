@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
 import dev.akkad.base.Bytes;
-import dev.akkad.heap.Budget;
+import dev.akkad.base.heap.Budget;
+import dev.akkad.machine.mvcc.KeyValue;
 import dev.akkad.machine.request.Response;
-import dev.akkad.mvcc.KeyValue;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.WebSocket;

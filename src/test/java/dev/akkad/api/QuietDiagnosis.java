@@ -1,13 +1,13 @@
 package dev.akkad.api;
 
-import dev.akkad.lineage.Lineage;
+import dev.akkad.machine.lineage.Lineage;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.member.AutopilotStatus;
 import dev.akkad.member.Diagnosis;
 import dev.akkad.member.Reply;
-import dev.akkad.member.time.Clock;
-import dev.akkad.member.verdict.BackupState;
-import dev.akkad.member.verdict.ClusterView;
+import dev.akkad.member.health.verdict.BackupState;
+import dev.akkad.member.health.verdict.ClusterView;
+import dev.akkad.member.runtime.time.Clock;
 import java.util.function.Supplier;
 
 /** Answers only what the metrics ask. */

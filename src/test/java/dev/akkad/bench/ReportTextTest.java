@@ -2,7 +2,7 @@ package dev.akkad.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.akkad.wire.GrpcCode;
+import dev.akkad.machine.wire.GrpcCode;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

@@ -1,12 +1,12 @@
 package dev.akkad.differ;
 
 import com.google.protobuf.ByteString;
-import dev.akkad.wire.pb.etcdserverpb.CompactionRequest;
-import dev.akkad.wire.pb.etcdserverpb.DeleteRangeRequest;
-import dev.akkad.wire.pb.etcdserverpb.PutRequest;
-import dev.akkad.wire.pb.etcdserverpb.RequestOp;
-import dev.akkad.wire.pb.etcdserverpb.TxnRequest;
-import dev.akkad.wire.pb.etcdserverpb.WatchCreateRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.CompactionRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.DeleteRangeRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.PutRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.RequestOp;
+import dev.akkad.machine.wire.pb.etcdserverpb.TxnRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.WatchCreateRequest;
 import java.util.ArrayList;
 import java.util.List;
 

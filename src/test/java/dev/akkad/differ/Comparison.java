@@ -1,14 +1,14 @@
 package dev.akkad.differ;
 
 import com.google.protobuf.Message;
-import dev.akkad.wire.pb.etcdserverpb.HashKVRequest;
-import dev.akkad.wire.pb.etcdserverpb.HashKVResponse;
-import dev.akkad.wire.pb.etcdserverpb.LeaseTimeToLiveResponse;
-import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
-import dev.akkad.wire.pb.etcdserverpb.RangeResponse;
-import dev.akkad.wire.pb.etcdserverpb.StatusResponse;
-import dev.akkad.wire.pb.etcdserverpb.TxnRequest;
-import dev.akkad.wire.pb.etcdserverpb.TxnResponse;
+import dev.akkad.machine.wire.pb.etcdserverpb.HashKVRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.HashKVResponse;
+import dev.akkad.machine.wire.pb.etcdserverpb.LeaseTimeToLiveResponse;
+import dev.akkad.machine.wire.pb.etcdserverpb.RangeRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.RangeResponse;
+import dev.akkad.machine.wire.pb.etcdserverpb.StatusResponse;
+import dev.akkad.machine.wire.pb.etcdserverpb.TxnRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.TxnResponse;
 import io.grpc.Status;
 import java.util.Set;
 

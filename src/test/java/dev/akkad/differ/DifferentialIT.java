@@ -9,9 +9,9 @@ import dev.akkad.Judges;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
 import dev.akkad.it.cluster.Form;
-import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
-import dev.akkad.wire.pb.etcdserverpb.RangeResponse;
-import dev.akkad.wire.pb.etcdserverpb.WatchResponse;
+import dev.akkad.machine.wire.pb.etcdserverpb.RangeRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.RangeResponse;
+import dev.akkad.machine.wire.pb.etcdserverpb.WatchResponse;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 

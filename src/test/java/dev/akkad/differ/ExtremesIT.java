@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.it.cluster.AsProcesses;
-import dev.akkad.wire.pb.etcdserverpb.HashKVResponse;
+import dev.akkad.machine.wire.pb.etcdserverpb.HashKVResponse;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;

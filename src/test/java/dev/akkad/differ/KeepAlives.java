@@ -1,7 +1,7 @@
 package dev.akkad.differ;
 
-import dev.akkad.wire.pb.etcdserverpb.LeaseKeepAliveRequest;
-import dev.akkad.wire.pb.etcdserverpb.LeaseKeepAliveResponse;
+import dev.akkad.machine.wire.pb.etcdserverpb.LeaseKeepAliveRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.LeaseKeepAliveResponse;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;

@@ -2,13 +2,13 @@ package dev.akkad.differ;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
-import dev.akkad.wire.pb.etcdserverpb.LeaseLeasesResponse;
-import dev.akkad.wire.pb.etcdserverpb.LeaseStatus;
-import dev.akkad.wire.pb.etcdserverpb.LeaseTimeToLiveResponse;
-import dev.akkad.wire.pb.etcdserverpb.Member;
-import dev.akkad.wire.pb.etcdserverpb.MemberListResponse;
-import dev.akkad.wire.pb.etcdserverpb.ResponseHeader;
-import dev.akkad.wire.pb.etcdserverpb.StatusResponse;
+import dev.akkad.machine.wire.pb.etcdserverpb.LeaseLeasesResponse;
+import dev.akkad.machine.wire.pb.etcdserverpb.LeaseStatus;
+import dev.akkad.machine.wire.pb.etcdserverpb.LeaseTimeToLiveResponse;
+import dev.akkad.machine.wire.pb.etcdserverpb.Member;
+import dev.akkad.machine.wire.pb.etcdserverpb.MemberListResponse;
+import dev.akkad.machine.wire.pb.etcdserverpb.ResponseHeader;
+import dev.akkad.machine.wire.pb.etcdserverpb.StatusResponse;
 import java.util.Comparator;
 import java.util.List;
 

@@ -1,13 +1,13 @@
 package dev.akkad.differ;
 
 import com.google.protobuf.ByteString;
-import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
-import dev.akkad.wire.pb.etcdserverpb.RangeResponse;
-import dev.akkad.wire.pb.etcdserverpb.RequestOp;
-import dev.akkad.wire.pb.etcdserverpb.ResponseOp;
-import dev.akkad.wire.pb.etcdserverpb.TxnRequest;
-import dev.akkad.wire.pb.etcdserverpb.TxnResponse;
-import dev.akkad.wire.pb.mvccpb.KeyValue;
+import dev.akkad.machine.wire.pb.etcdserverpb.RangeRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.RangeResponse;
+import dev.akkad.machine.wire.pb.etcdserverpb.RequestOp;
+import dev.akkad.machine.wire.pb.etcdserverpb.ResponseOp;
+import dev.akkad.machine.wire.pb.etcdserverpb.TxnRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.TxnResponse;
+import dev.akkad.machine.wire.pb.mvccpb.KeyValue;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

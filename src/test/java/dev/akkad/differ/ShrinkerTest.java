@@ -3,10 +3,10 @@ package dev.akkad.differ;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.akkad.wire.pb.etcdserverpb.PutRequest;
-import dev.akkad.wire.pb.etcdserverpb.RequestOp;
-import dev.akkad.wire.pb.etcdserverpb.TxnRequest;
-import dev.akkad.wire.pb.etcdserverpb.WatchCreateRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.PutRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.RequestOp;
+import dev.akkad.machine.wire.pb.etcdserverpb.TxnRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.WatchCreateRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;

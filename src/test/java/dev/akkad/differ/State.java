@@ -1,10 +1,10 @@
 package dev.akkad.differ;
 
 import com.google.protobuf.Message;
-import dev.akkad.wire.pb.etcdserverpb.CompactionRequest;
-import dev.akkad.wire.pb.etcdserverpb.LeaseGrantResponse;
-import dev.akkad.wire.pb.etcdserverpb.LeaseRevokeRequest;
-import dev.akkad.wire.pb.etcdserverpb.ResponseHeader;
+import dev.akkad.machine.wire.pb.etcdserverpb.CompactionRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.LeaseGrantResponse;
+import dev.akkad.machine.wire.pb.etcdserverpb.LeaseRevokeRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.ResponseHeader;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;

@@ -1,9 +1,9 @@
 package dev.akkad.differ;
 
 import com.google.protobuf.Message;
-import dev.akkad.wire.pb.etcdserverpb.AlarmType;
-import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
-import dev.akkad.wire.pb.etcdserverpb.WatchCreateRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.AlarmType;
+import dev.akkad.machine.wire.pb.etcdserverpb.RangeRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.WatchCreateRequest;
 import java.util.List;
 
 /** One thing a client does to both servers. Everything in it is concrete, so a list of them can be run again. */

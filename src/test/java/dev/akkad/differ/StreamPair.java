@@ -1,6 +1,6 @@
 package dev.akkad.differ;
 
-import dev.akkad.wire.pb.etcdserverpb.WatchCreateRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.WatchCreateRequest;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;

@@ -1,9 +1,9 @@
 package dev.akkad.differ;
 
 import com.google.protobuf.ByteString;
-import dev.akkad.wire.pb.etcdserverpb.WatchCreateRequest;
-import dev.akkad.wire.pb.etcdserverpb.WatchResponse;
-import dev.akkad.wire.pb.mvccpb.Event;
+import dev.akkad.machine.wire.pb.etcdserverpb.WatchCreateRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.WatchResponse;
+import dev.akkad.machine.wire.pb.mvccpb.Event;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;

@@ -1,6 +1,6 @@
 package dev.akkad.differ;
 
-import dev.akkad.wire.pb.etcdserverpb.WatchResponse;
+import dev.akkad.machine.wire.pb.etcdserverpb.WatchResponse;
 
 /** Falsifies akkad's responses, to prove that the comparison detects it. */
 interface Tampering {

@@ -1,7 +1,7 @@
 package dev.akkad.differ;
 
-import dev.akkad.wire.pb.etcdserverpb.WatchResponse;
-import dev.akkad.wire.pb.mvccpb.Event;
+import dev.akkad.machine.wire.pb.etcdserverpb.WatchResponse;
+import dev.akkad.machine.wire.pb.mvccpb.Event;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,11 +1,11 @@
 package dev.akkad.differ;
 
 import com.google.protobuf.ByteString;
-import dev.akkad.wire.pb.etcdserverpb.Compare;
-import dev.akkad.wire.pb.etcdserverpb.DeleteRangeRequest;
-import dev.akkad.wire.pb.etcdserverpb.PutRequest;
-import dev.akkad.wire.pb.etcdserverpb.RequestOp;
-import dev.akkad.wire.pb.etcdserverpb.TxnRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.Compare;
+import dev.akkad.machine.wire.pb.etcdserverpb.DeleteRangeRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.PutRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.RequestOp;
+import dev.akkad.machine.wire.pb.etcdserverpb.TxnRequest;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.random.RandomGenerator;

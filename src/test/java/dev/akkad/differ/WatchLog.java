@@ -1,10 +1,10 @@
 package dev.akkad.differ;
 
-import dev.akkad.wire.pb.etcdserverpb.WatchCancelRequest;
-import dev.akkad.wire.pb.etcdserverpb.WatchCreateRequest;
-import dev.akkad.wire.pb.etcdserverpb.WatchProgressRequest;
-import dev.akkad.wire.pb.etcdserverpb.WatchRequest;
-import dev.akkad.wire.pb.etcdserverpb.WatchResponse;
+import dev.akkad.machine.wire.pb.etcdserverpb.WatchCancelRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.WatchCreateRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.WatchProgressRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.WatchRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.WatchResponse;
 import io.grpc.stub.StreamObserver;
 import java.util.ArrayList;
 import java.util.HashMap;

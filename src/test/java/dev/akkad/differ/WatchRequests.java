@@ -1,7 +1,7 @@
 package dev.akkad.differ;
 
 import com.google.protobuf.ByteString;
-import dev.akkad.wire.pb.etcdserverpb.WatchCreateRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.WatchCreateRequest;
 import java.util.SortedSet;
 import java.util.random.RandomGenerator;
 

@@ -1,8 +1,8 @@
 package dev.akkad.differ;
 
 import com.google.protobuf.ByteString;
-import dev.akkad.wire.pb.etcdserverpb.WatchCreateRequest;
-import dev.akkad.wire.pb.mvccpb.Event;
+import dev.akkad.machine.wire.pb.etcdserverpb.WatchCreateRequest;
+import dev.akkad.machine.wire.pb.mvccpb.Event;
 
 /** One watch on both sides, and what it must have received by now. */
 final class Watching {

@@ -1,9 +1,9 @@
 package dev.akkad.machine;
 
-import dev.akkad.auth.Permission;
 import dev.akkad.base.Bytes;
-import dev.akkad.lease.Leases;
+import dev.akkad.machine.auth.Permission;
 import dev.akkad.machine.kv.ReadBudget;
+import dev.akkad.machine.lease.Leases;
 import dev.akkad.machine.request.AuthRequest;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;

@@ -7,14 +7,14 @@ import static dev.akkad.machine.MachineKit.onwards;
 import static dev.akkad.machine.MachineKit.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.akkad.auth.Permission;
+import dev.akkad.machine.auth.Permission;
+import dev.akkad.machine.mvcc.KeyRange;
 import dev.akkad.machine.request.AuthRequest;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Principal;
 import dev.akkad.machine.request.Privilege;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Request.Compare;
-import dev.akkad.mvcc.KeyRange;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

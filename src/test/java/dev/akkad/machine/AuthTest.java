@@ -5,9 +5,9 @@ import static dev.akkad.machine.AuthKit.permission;
 import static dev.akkad.machine.MachineKit.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.akkad.auth.Permission;
-import dev.akkad.auth.User;
 import dev.akkad.base.Bytes;
+import dev.akkad.machine.auth.Permission;
+import dev.akkad.machine.auth.User;
 import dev.akkad.machine.kv.ReadBudget;
 import dev.akkad.machine.request.AuthRequest;
 import dev.akkad.machine.request.EtcdError;

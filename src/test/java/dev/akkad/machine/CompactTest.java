@@ -6,12 +6,12 @@ import static dev.akkad.machine.MachineKit.get;
 import static dev.akkad.machine.MachineKit.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.machine.mvcc.Revision;
+import dev.akkad.machine.mvcc.RevisionCodec;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
 import dev.akkad.machine.storage.MachineStore.Bucket;
-import dev.akkad.mvcc.Revision;
-import dev.akkad.mvcc.RevisionCodec;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 

@@ -206,7 +206,7 @@ class HashKvTest {
         assertThat(kit.hashKv(7).hash()).isNotEqualTo(before);
         assertThat(kit.machine.isAnyKeyAt(7)).isFalse();
         assertThat(kit.machine.compactionHashes())
-                .extracting(dev.akkad.mvcc.KeyspaceHash::revision)
+                .extracting(dev.akkad.machine.mvcc.KeyspaceHash::revision)
                 .containsExactly(5L);
     }
 
@@ -228,7 +228,7 @@ class HashKvTest {
             compactAndHash(i);
         }
         assertThat(kit.machine.compactionHashes())
-                .extracting(dev.akkad.mvcc.KeyspaceHash::revision)
+                .extracting(dev.akkad.machine.mvcc.KeyspaceHash::revision)
                 .containsExactly(12L, 11L, 10L, 9L, 8L, 7L, 6L, 5L, 4L, 3L);
         assertThat(MachineKit.error(kit.machine.hashKv(2))).isEqualTo(EtcdError.COMPACTED);
         assertThat(kit.hashKv(3).compactRevision()).isEqualTo(2);

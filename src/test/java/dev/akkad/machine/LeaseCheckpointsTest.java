@@ -2,8 +2,8 @@ package dev.akkad.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.akkad.lease.Checkpoint;
-import dev.akkad.lease.Lease;
+import dev.akkad.machine.lease.Checkpoint;
+import dev.akkad.machine.lease.Lease;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;

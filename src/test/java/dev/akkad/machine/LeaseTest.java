@@ -6,13 +6,13 @@ import static dev.akkad.machine.MachineKit.key;
 import static dev.akkad.machine.MachineKit.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.akkad.lease.Lease;
+import dev.akkad.machine.lease.Lease;
+import dev.akkad.machine.mvcc.Revision;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
 import dev.akkad.machine.storage.MachineStore.Bucket;
-import dev.akkad.mvcc.Revision;
 import org.junit.jupiter.api.Test;
 
 class LeaseTest {

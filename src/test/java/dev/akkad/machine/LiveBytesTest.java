@@ -3,8 +3,8 @@ package dev.akkad.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.machine.mvcc.KeyRange;
 import dev.akkad.machine.request.Request;
-import dev.akkad.mvcc.KeyRange;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;

@@ -2,6 +2,8 @@ package dev.akkad.machine;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.kv.ReadBudget;
+import dev.akkad.machine.mvcc.KeyRange;
+import dev.akkad.machine.mvcc.KeyValue;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Principal;
@@ -12,8 +14,6 @@ import dev.akkad.machine.request.Request.RevisionFilter;
 import dev.akkad.machine.request.Request.SortOrder;
 import dev.akkad.machine.request.Request.SortTarget;
 import dev.akkad.machine.request.Response;
-import dev.akkad.mvcc.KeyRange;
-import dev.akkad.mvcc.KeyValue;
 import java.util.List;
 
 /** A machine over an in-memory store, and shorthands for requests. */

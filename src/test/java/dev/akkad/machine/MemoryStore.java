@@ -1,8 +1,8 @@
 package dev.akkad.machine;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.machine.mvcc.Revision;
 import dev.akkad.machine.storage.MachineStore;
-import dev.akkad.mvcc.Revision;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.akkad.machine;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.machine.mvcc.KeyRange;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Request.Compare;
 import dev.akkad.machine.request.Request.Op;
 import dev.akkad.machine.request.RequestRules;
-import dev.akkad.mvcc.KeyRange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

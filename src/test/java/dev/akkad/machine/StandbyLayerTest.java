@@ -7,11 +7,11 @@ import static dev.akkad.machine.MachineKit.key;
 import static dev.akkad.machine.MachineKit.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.akkad.auth.Accounts;
-import dev.akkad.auth.User;
 import dev.akkad.base.Bytes;
-import dev.akkad.lease.Lease;
-import dev.akkad.lineage.Lineage;
+import dev.akkad.machine.auth.Accounts;
+import dev.akkad.machine.auth.User;
+import dev.akkad.machine.lease.Lease;
+import dev.akkad.machine.lineage.Lineage;
 import dev.akkad.machine.request.AuthRequest;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Principal;

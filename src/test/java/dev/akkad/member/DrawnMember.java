@@ -2,20 +2,20 @@ package dev.akkad.member;
 
 import static dev.akkad.DecisionRecord.oneOf;
 
-import dev.akkad.lineage.Lineage;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.MachineSettings;
 import dev.akkad.machine.MemoryStore;
+import dev.akkad.machine.lineage.Lineage;
 import dev.akkad.machine.request.MemberChange;
 import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.machine.request.Request;
-import dev.akkad.member.codec.PeerMessage;
 import dev.akkad.member.node.MemberContext;
-import dev.akkad.member.settings.AutopilotSettings;
-import dev.akkad.member.settings.JoinSecret;
-import dev.akkad.member.settings.MemberSettings;
-import dev.akkad.member.state.RaftView;
-import dev.akkad.member.time.ManualClock;
+import dev.akkad.member.peer.codec.PeerMessage;
+import dev.akkad.member.runtime.settings.AutopilotSettings;
+import dev.akkad.member.runtime.settings.JoinSecret;
+import dev.akkad.member.runtime.settings.MemberSettings;
+import dev.akkad.member.runtime.state.RaftView;
+import dev.akkad.member.runtime.time.ManualClock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,9 +3,9 @@ package dev.akkad.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.machine.request.MemberRecord;
-import dev.akkad.member.link.Greeting;
-import dev.akkad.member.port.Probe;
-import dev.akkad.member.remote.Roster;
+import dev.akkad.member.peer.link.Greeting;
+import dev.akkad.member.peer.port.Probe;
+import dev.akkad.member.peer.remote.Roster;
 import dev.akkad.store.directory.Identity;
 import java.util.HashMap;
 import java.util.List;

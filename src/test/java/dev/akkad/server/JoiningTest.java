@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.machine.request.MemberRecord;
-import dev.akkad.member.remote.Roster;
+import dev.akkad.member.peer.remote.Roster;
 import dev.akkad.server.config.InitialCluster;
 import dev.akkad.server.flags.StartupException;
 import dev.akkad.store.directory.Identity;

@@ -281,7 +281,8 @@ class LauncherScriptTest {
         assertThat(maven.toFile().setExecutable(true)).isTrue();
         Path akkadctl = Files.createSymbolicLink(bin.resolve("akkadctl"), copyOfCheckout(bin));
 
-        assertThat(run(akkadctl, 0, "version")).contains("/lib/netty-common-4.jar:", "dev.akkad.cli.Akkadctl version");
+        assertThat(run(akkadctl, 0, "version"))
+                .contains("/lib/netty-common-4.jar:", "dev.akkad.tools.cli.Akkadctl version");
     }
 
     @Test

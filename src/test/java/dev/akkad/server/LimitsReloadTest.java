@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.LoggedLines;
 import dev.akkad.api.limit.ClientLimits;
-import dev.akkad.member.settings.QueueLimits;
+import dev.akkad.member.runtime.settings.QueueLimits;
 import dev.akkad.server.flags.StartupException;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package dev.akkad.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.machine.request.MemberRecord;
-import dev.akkad.member.remote.Roster;
+import dev.akkad.member.peer.remote.Roster;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.SharesTheMachine;
-import dev.akkad.member.witness.WitnessStore;
+import dev.akkad.member.consensus.witness.WitnessStore;
 import dev.akkad.server.config.ServerSettings;
 import dev.akkad.server.flags.StartupException;
 import java.io.IOException;

@@ -3,11 +3,11 @@ package dev.akkad.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.machine.mvcc.KeyRange;
 import dev.akkad.machine.request.MemberChange;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
-import dev.akkad.mvcc.KeyRange;
 import dev.akkad.raft.RoleName;
 import dev.akkad.sim.loop.Chance;
 import dev.akkad.sim.network.Network;

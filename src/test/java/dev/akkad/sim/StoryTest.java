@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Slow
 @ExtendWith(Quiet.class)
 final class StoryTest {
-    private static final Path SHIPPED = Path.of("src/main/resources/dev/akkad/page/stories");
+    private static final Path SHIPPED = Path.of("src/main/resources/dev/akkad/api/console/stories");
 
     /** Not line by line: any change to a member moves the messages, and may change who wins. */
     @ParameterizedTest

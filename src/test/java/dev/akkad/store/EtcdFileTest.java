@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.machine.mvcc.KeyValue;
+import dev.akkad.machine.mvcc.KeyValueCodec;
+import dev.akkad.machine.mvcc.Revision;
+import dev.akkad.machine.mvcc.RevisionCodec;
 import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.machine.storage.MachineStore.Bucket;
-import dev.akkad.mvcc.KeyValue;
-import dev.akkad.mvcc.KeyValueCodec;
-import dev.akkad.mvcc.Revision;
-import dev.akkad.mvcc.RevisionCodec;
 import dev.akkad.store.bolt.BoltFile;
 import dev.akkad.store.level.DamagedException;
 import dev.akkad.store.records.CheckpointStore;

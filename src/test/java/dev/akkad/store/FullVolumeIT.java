@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.abort;
 import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.it.faults.SmallVolume;
-import dev.akkad.mvcc.Revision;
+import dev.akkad.machine.mvcc.Revision;
 import dev.akkad.store.level.Directories;
 import dev.akkad.store.level.NoSpaceException;
 import dev.akkad.store.records.CheckpointStore;

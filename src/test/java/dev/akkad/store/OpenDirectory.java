@@ -3,9 +3,9 @@ package dev.akkad.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.mvcc.KeyValue;
-import dev.akkad.mvcc.KeyValueCodec;
-import dev.akkad.mvcc.Revision;
+import dev.akkad.machine.mvcc.KeyValue;
+import dev.akkad.machine.mvcc.KeyValueCodec;
+import dev.akkad.machine.mvcc.Revision;
 import dev.akkad.store.directory.Identity;
 import dev.akkad.store.journal.JournalLog;
 import dev.akkad.store.journal.LevelJournal;

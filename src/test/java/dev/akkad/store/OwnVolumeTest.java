@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.akkad.Group;
 import dev.akkad.Quiet;
 import dev.akkad.Slow;
-import dev.akkad.mvcc.Revision;
+import dev.akkad.machine.mvcc.Revision;
 import dev.akkad.store.level.LevelDriver;
 import dev.akkad.store.level.LevelSettings;
 import dev.akkad.store.level.NoSpaceException;

@@ -2,9 +2,9 @@ package dev.akkad.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.akkad.mvcc.ChecksumVisitor;
-import dev.akkad.mvcc.Revision;
-import dev.akkad.mvcc.RevisionHead;
+import dev.akkad.machine.mvcc.ChecksumVisitor;
+import dev.akkad.machine.mvcc.Revision;
+import dev.akkad.machine.mvcc.RevisionHead;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

@@ -3,11 +3,11 @@ package dev.akkad.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.machine.mvcc.KeyValue;
+import dev.akkad.machine.mvcc.KeyValueCodec;
+import dev.akkad.machine.mvcc.Revision;
+import dev.akkad.machine.mvcc.RevisionHead;
 import dev.akkad.machine.storage.MachineStore.Bucket;
-import dev.akkad.mvcc.KeyValue;
-import dev.akkad.mvcc.KeyValueCodec;
-import dev.akkad.mvcc.Revision;
-import dev.akkad.mvcc.RevisionHead;
 import dev.akkad.store.records.CheckpointStore;
 import java.io.IOException;
 import java.util.ArrayList;

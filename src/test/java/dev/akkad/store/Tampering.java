@@ -3,8 +3,8 @@ package dev.akkad.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.mvcc.KeyValue;
-import dev.akkad.mvcc.KeyValueCodec;
+import dev.akkad.machine.mvcc.KeyValue;
+import dev.akkad.machine.mvcc.KeyValueCodec;
 import dev.akkad.store.directory.DataDirLayout;
 import dev.akkad.store.directory.IdentityFile;
 import dev.akkad.store.level.Directories;

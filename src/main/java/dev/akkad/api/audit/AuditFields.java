@@ -1,7 +1,7 @@
 package dev.akkad.api.audit;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.mvcc.KeyRange;
+import dev.akkad.machine.mvcc.KeyRange;
 import java.util.List;
 import java.util.stream.Collectors;
 

@@ -1,7 +1,7 @@
 package dev.akkad.api.audit;
 
 import dev.akkad.base.DaemonThreads;
-import dev.akkad.input.FileText;
+import dev.akkad.base.input.FileText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

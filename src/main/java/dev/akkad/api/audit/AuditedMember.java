@@ -1,8 +1,9 @@
 package dev.akkad.api.audit;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.heap.Reservation;
+import dev.akkad.base.heap.Reservation;
 import dev.akkad.machine.Machine;
+import dev.akkad.machine.mvcc.KeyRange;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.MemberChange;
 import dev.akkad.machine.request.Outcome;
@@ -15,7 +16,6 @@ import dev.akkad.member.SnapshotStreamListener;
 import dev.akkad.member.WatchListener;
 import dev.akkad.member.WatchStream;
 import dev.akkad.member.auth.Credentials;
-import dev.akkad.mvcc.KeyRange;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

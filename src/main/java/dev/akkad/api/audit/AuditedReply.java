@@ -1,6 +1,6 @@
 package dev.akkad.api.audit;
 
-import dev.akkad.heap.Reservation;
+import dev.akkad.base.heap.Reservation;
 import dev.akkad.machine.Applied;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;

@@ -1,16 +1,16 @@
 package dev.akkad.api.audit;
 
-import dev.akkad.auth.Permission;
-import dev.akkad.input.Secrets;
+import dev.akkad.base.input.Secrets;
 import dev.akkad.machine.Applied;
+import dev.akkad.machine.auth.Permission;
+import dev.akkad.machine.mvcc.Event;
+import dev.akkad.machine.mvcc.KeyRange;
 import dev.akkad.machine.request.AuthRequest;
 import dev.akkad.machine.request.MemberChange;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
 import dev.akkad.machine.request.StandbyRequest;
-import dev.akkad.mvcc.Event;
-import dev.akkad.mvcc.KeyRange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;

@@ -1,6 +1,6 @@
 package dev.akkad.api.audit;
 
-import dev.akkad.wire.pb.clientspb.AuditRequest;
+import dev.akkad.machine.wire.pb.clientspb.AuditRequest;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,9 +1,9 @@
 package dev.akkad.api.audit;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.machine.mvcc.KeyRange;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
-import dev.akkad.mvcc.KeyRange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

@@ -1,13 +1,13 @@
 package dev.akkad.api.call;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.akkad.heap.Budget;
-import dev.akkad.heap.Reservation;
-import dev.akkad.heap.WatchMemory;
+import dev.akkad.base.heap.Budget;
+import dev.akkad.base.heap.Reservation;
+import dev.akkad.base.heap.WatchMemory;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Releases;
 import dev.akkad.machine.request.Request;
-import dev.akkad.wire.MessageShape;
+import dev.akkad.machine.wire.MessageShape;
 
 /**
  * The one way in for a call, over any transport. It gives the call its {@link Reservation}, and lets that grow before

@@ -4,8 +4,8 @@ import static dev.akkad.base.Checks.require;
 
 import dev.akkad.api.metrics.ServerVersion;
 import dev.akkad.base.SizeLimits;
-import dev.akkad.net.http.OriginRule;
-import dev.akkad.tls.TlsContext;
+import dev.akkad.base.net.http.OriginRule;
+import dev.akkad.base.tls.TlsContext;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

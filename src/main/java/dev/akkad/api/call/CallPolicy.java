@@ -1,10 +1,10 @@
 package dev.akkad.api.call;
 
-import dev.akkad.heap.Budget;
+import dev.akkad.base.heap.Budget;
 import dev.akkad.machine.request.EtcdError;
-import dev.akkad.wire.GrpcCode;
-import dev.akkad.wire.GrpcError;
-import dev.akkad.wire.GrpcErrors;
+import dev.akkad.machine.wire.GrpcCode;
+import dev.akkad.machine.wire.GrpcError;
+import dev.akkad.machine.wire.GrpcErrors;
 
 /**
  * What the client port does with a method besides running it. Each method must name one, and no switch has a default.

@@ -6,14 +6,14 @@ import dev.akkad.api.usage.KeyPrefix;
 import dev.akkad.api.usage.Usage;
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.Machine;
+import dev.akkad.machine.mvcc.KeyRange;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.RequestKeys;
+import dev.akkad.machine.wire.GrpcCode;
+import dev.akkad.machine.wire.GrpcError;
 import dev.akkad.member.Member;
 import dev.akkad.member.auth.Credentials;
-import dev.akkad.mvcc.KeyRange;
-import dev.akkad.wire.GrpcCode;
-import dev.akkad.wire.GrpcError;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

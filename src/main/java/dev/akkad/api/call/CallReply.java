@@ -1,12 +1,12 @@
 package dev.akkad.api.call;
 
-import dev.akkad.heap.Reservation;
+import dev.akkad.base.heap.Reservation;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Response;
+import dev.akkad.machine.wire.GrpcErrors;
 import dev.akkad.member.Reply;
 import dev.akkad.member.ResponseBudget;
-import dev.akkad.wire.GrpcErrors;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

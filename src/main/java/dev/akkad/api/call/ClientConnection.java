@@ -1,10 +1,10 @@
 package dev.akkad.api.call;
 
-import dev.akkad.heap.Budget;
-import dev.akkad.heap.Holder;
-import dev.akkad.heap.Reservation;
+import dev.akkad.base.heap.Budget;
+import dev.akkad.base.heap.Holder;
+import dev.akkad.base.heap.Reservation;
+import dev.akkad.base.net.http.Connections;
 import dev.akkad.machine.request.EtcdError;
-import dev.akkad.net.http.Connections;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;

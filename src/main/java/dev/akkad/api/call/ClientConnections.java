@@ -1,6 +1,6 @@
 package dev.akkad.api.call;
 
-import dev.akkad.heap.HeapPool;
+import dev.akkad.base.heap.HeapPool;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import java.util.LinkedHashSet;

@@ -1,7 +1,7 @@
 package dev.akkad.api.call;
 
-import dev.akkad.wire.GrpcError;
-import dev.akkad.wire.GrpcErrors;
+import dev.akkad.machine.wire.GrpcError;
+import dev.akkad.machine.wire.GrpcErrors;
 import io.netty.buffer.ByteBuf;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;

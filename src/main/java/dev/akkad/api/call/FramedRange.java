@@ -1,7 +1,7 @@
 package dev.akkad.api.call;
 
-import dev.akkad.mvcc.KeyValue;
-import dev.akkad.wire.RangeWriter;
+import dev.akkad.machine.mvcc.KeyValue;
+import dev.akkad.machine.wire.RangeWriter;
 import java.util.List;
 
 /** A range response as one gRPC message, whose length is sent first. */

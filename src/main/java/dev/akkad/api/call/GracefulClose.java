@@ -1,6 +1,6 @@
 package dev.akkad.api.call;
 
-import dev.akkad.net.http.Shutdown;
+import dev.akkad.base.net.http.Shutdown;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import org.jspecify.annotations.Nullable;

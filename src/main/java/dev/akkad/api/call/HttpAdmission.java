@@ -1,11 +1,11 @@
 package dev.akkad.api.call;
 
-import dev.akkad.heap.Budget;
-import dev.akkad.heap.Reservation;
-import dev.akkad.net.http.Duplex;
-import dev.akkad.net.http.Http2Exchange;
-import dev.akkad.net.http.HttpExchange;
-import dev.akkad.net.http.RequestHead;
+import dev.akkad.base.heap.Budget;
+import dev.akkad.base.heap.Reservation;
+import dev.akkad.base.net.http.Duplex;
+import dev.akkad.base.net.http.Http2Exchange;
+import dev.akkad.base.net.http.HttpExchange;
+import dev.akkad.base.net.http.RequestHead;
 import org.jspecify.annotations.Nullable;
 
 /**

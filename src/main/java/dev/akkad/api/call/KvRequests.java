@@ -1,12 +1,12 @@
 package dev.akkad.api.call;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.akkad.machine.mvcc.KeyRange;
 import dev.akkad.machine.request.Request;
-import dev.akkad.mvcc.KeyRange;
-import dev.akkad.wire.Requests;
-import dev.akkad.wire.pb.etcdserverpb.CompactionRequest;
-import dev.akkad.wire.pb.etcdserverpb.DeleteRangeRequest;
-import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
+import dev.akkad.machine.wire.Requests;
+import dev.akkad.machine.wire.pb.etcdserverpb.CompactionRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.DeleteRangeRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.RangeRequest;
 import org.jspecify.annotations.Nullable;
 
 /** Parses a request of the KV service outside its handler. */

@@ -4,7 +4,7 @@ import dev.akkad.api.limit.ClientLimits;
 import dev.akkad.api.limit.Demand;
 import dev.akkad.api.limit.LimitMeter;
 import dev.akkad.api.limit.Throttle;
-import dev.akkad.wire.GrpcCode;
+import dev.akkad.machine.wire.GrpcCode;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;

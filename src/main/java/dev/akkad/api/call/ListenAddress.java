@@ -2,7 +2,7 @@ package dev.akkad.api.call;
 
 import static dev.akkad.base.Checks.require;
 
-import dev.akkad.tls.TlsContext;
+import dev.akkad.base.tls.TlsContext;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 

@@ -2,8 +2,8 @@ package dev.akkad.api.call;
 
 import dev.akkad.api.metrics.Metrics;
 import dev.akkad.api.usage.UsageTable;
-import dev.akkad.heap.Holder;
-import dev.akkad.heap.Reservation;
+import dev.akkad.base.heap.Holder;
+import dev.akkad.base.heap.Reservation;
 import dev.akkad.member.Member;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package dev.akkad.api.call;
 
 import dev.akkad.machine.request.EtcdError;
-import dev.akkad.wire.GrpcError;
-import dev.akkad.wire.GrpcErrors;
+import dev.akkad.machine.wire.GrpcError;
+import dev.akkad.machine.wire.GrpcErrors;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;

@@ -1,17 +1,17 @@
 package dev.akkad.api.call;
 
+import dev.akkad.machine.mvcc.KeyValue;
+import dev.akkad.machine.mvcc.StoredKeyValues;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.RangeParts;
 import dev.akkad.machine.request.Response;
+import dev.akkad.machine.wire.GrpcCode;
+import dev.akkad.machine.wire.GrpcError;
+import dev.akkad.machine.wire.GrpcErrors;
+import dev.akkad.machine.wire.Origin;
+import dev.akkad.machine.wire.RangeWriter;
 import dev.akkad.member.Reply;
 import dev.akkad.member.auth.Credentials;
-import dev.akkad.mvcc.KeyValue;
-import dev.akkad.mvcc.StoredKeyValues;
-import dev.akkad.wire.GrpcCode;
-import dev.akkad.wire.GrpcError;
-import dev.akkad.wire.GrpcErrors;
-import dev.akkad.wire.Origin;
-import dev.akkad.wire.RangeWriter;
 import java.util.List;
 import java.util.function.Consumer;
 import org.slf4j.Logger;

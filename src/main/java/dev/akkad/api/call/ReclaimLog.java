@@ -1,9 +1,9 @@
 package dev.akkad.api.call;
 
 import dev.akkad.base.LogThrottle;
-import dev.akkad.heap.Budget;
-import dev.akkad.heap.HeapPool;
-import dev.akkad.heap.Reservation;
+import dev.akkad.base.heap.Budget;
+import dev.akkad.base.heap.HeapPool;
+import dev.akkad.base.heap.Reservation;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

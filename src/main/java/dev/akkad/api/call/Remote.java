@@ -1,6 +1,6 @@
 package dev.akkad.api.call;
 
-import dev.akkad.tls.TlsContext;
+import dev.akkad.base.tls.TlsContext;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.NetUtil;

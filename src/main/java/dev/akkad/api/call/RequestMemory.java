@@ -1,9 +1,9 @@
 package dev.akkad.api.call;
 
 import dev.akkad.base.SizeLimits;
-import dev.akkad.heap.Budget;
-import dev.akkad.heap.HeapPlan;
-import dev.akkad.heap.Reservation;
+import dev.akkad.base.heap.Budget;
+import dev.akkad.base.heap.HeapPlan;
+import dev.akkad.base.heap.Reservation;
 import dev.akkad.machine.request.EtcdError;
 import org.jspecify.annotations.Nullable;
 

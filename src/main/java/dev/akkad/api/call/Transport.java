@@ -2,10 +2,10 @@ package dev.akkad.api.call;
 
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
-import dev.akkad.heap.Reservation;
+import dev.akkad.base.heap.Reservation;
 import dev.akkad.machine.request.Response;
-import dev.akkad.wire.GrpcError;
-import dev.akkad.wire.Origin;
+import dev.akkad.machine.wire.GrpcError;
+import dev.akkad.machine.wire.Origin;
 import io.netty.util.AsciiString;
 import org.jspecify.annotations.Nullable;
 

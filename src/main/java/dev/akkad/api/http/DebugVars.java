@@ -1,6 +1,6 @@
 package dev.akkad.api.http;
 
-import dev.akkad.input.Secrets;
+import dev.akkad.base.input.Secrets;
 import dev.akkad.member.MemberStatus;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;

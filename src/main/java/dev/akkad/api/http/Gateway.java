@@ -4,11 +4,11 @@ import dev.akkad.api.call.CallPolicy;
 import dev.akkad.api.call.GatewayRoute;
 import dev.akkad.api.call.Loop;
 import dev.akkad.api.call.MethodTable;
-import dev.akkad.heap.Reservation;
-import dev.akkad.net.http.Http1Exchange;
-import dev.akkad.net.http.HttpExchange;
-import dev.akkad.wire.GrpcCode;
-import dev.akkad.wire.GrpcError;
+import dev.akkad.base.heap.Reservation;
+import dev.akkad.base.net.http.Http1Exchange;
+import dev.akkad.base.net.http.HttpExchange;
+import dev.akkad.machine.wire.GrpcCode;
+import dev.akkad.machine.wire.GrpcError;
 import org.jspecify.annotations.Nullable;
 
 /** The JSON gateway: each method of the API at the path that its schema names. */

@@ -1,6 +1,6 @@
 package dev.akkad.api.http;
 
-import dev.akkad.net.http.Duplex;
+import dev.akkad.base.net.http.Duplex;
 import org.jspecify.annotations.Nullable;
 
 /** Carries the text of a gateway call: an HTTP request and its response, or a websocket. */

@@ -1,9 +1,9 @@
 package dev.akkad.api.http;
 
 import dev.akkad.api.call.ApiSettings;
-import dev.akkad.net.http.HttpExchange;
-import dev.akkad.net.http.OriginRule;
-import dev.akkad.net.http.RequestHead;
+import dev.akkad.base.net.http.HttpExchange;
+import dev.akkad.base.net.http.OriginRule;
+import dev.akkad.base.net.http.RequestHead;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 

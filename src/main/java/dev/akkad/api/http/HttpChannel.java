@@ -1,6 +1,6 @@
 package dev.akkad.api.http;
 
-import dev.akkad.net.http.HttpExchange;
+import dev.akkad.base.net.http.HttpExchange;
 import java.util.Arrays;
 
 /**

@@ -2,10 +2,10 @@ package dev.akkad.api.http;
 
 import dev.akkad.api.call.Piece;
 import dev.akkad.api.call.RangeSender;
+import dev.akkad.machine.mvcc.KeyValue;
 import dev.akkad.machine.request.Response;
-import dev.akkad.mvcc.KeyValue;
-import dev.akkad.wire.KeyValues;
-import dev.akkad.wire.Origin;
+import dev.akkad.machine.wire.KeyValues;
+import dev.akkad.machine.wire.Origin;
 import java.util.Iterator;
 import java.util.List;
 

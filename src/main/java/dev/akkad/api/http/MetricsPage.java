@@ -2,7 +2,7 @@ package dev.akkad.api.http;
 
 import dev.akkad.api.call.Loop;
 import dev.akkad.api.metrics.Metrics;
-import dev.akkad.net.http.HttpExchange;
+import dev.akkad.base.net.http.HttpExchange;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,6 +1,6 @@
 package dev.akkad.api.http;
 
-import dev.akkad.net.http.WebSocket;
+import dev.akkad.base.net.http.WebSocket;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -4,8 +4,8 @@ import dev.akkad.api.call.GrpcCall;
 import dev.akkad.api.call.GrpcMethod;
 import dev.akkad.api.call.Loop;
 import dev.akkad.api.call.MethodTable;
-import dev.akkad.wire.GrpcError;
-import dev.akkad.wire.GrpcErrors;
+import dev.akkad.machine.wire.GrpcError;
+import dev.akkad.machine.wire.GrpcErrors;
 import java.util.function.Consumer;
 
 /** Finds the method of a call. */

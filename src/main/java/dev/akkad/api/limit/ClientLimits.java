@@ -1,6 +1,6 @@
 package dev.akkad.api.limit;
 
-import dev.akkad.member.settings.QueueLimits;
+import dev.akkad.member.runtime.settings.QueueLimits;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

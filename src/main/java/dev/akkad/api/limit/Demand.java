@@ -1,6 +1,6 @@
 package dev.akkad.api.limit;
 
-import dev.akkad.mvcc.KeyRange;
+import dev.akkad.machine.mvcc.KeyRange;
 import java.util.List;
 
 /**

@@ -4,16 +4,16 @@ import static dev.akkad.api.metrics.MetricFamilies.MILLISECONDS;
 import static dev.akkad.api.metrics.MetricFamilies.SECONDS;
 import static dev.akkad.api.metrics.MetricFamilies.UNSCALED;
 
-import dev.akkad.member.meter.AutopilotLog;
-import dev.akkad.member.meter.KeyMeters;
-import dev.akkad.member.meter.LeaseMeters;
-import dev.akkad.member.meter.MemberMeters;
-import dev.akkad.member.meter.PortMeters;
-import dev.akkad.member.meter.RaftMeters;
-import dev.akkad.member.meter.ReadMeters;
-import dev.akkad.member.meter.StoreMeters;
-import dev.akkad.member.meter.WatchMeters;
-import dev.akkad.tls.Validity;
+import dev.akkad.base.tls.Validity;
+import dev.akkad.member.health.meter.AutopilotLog;
+import dev.akkad.member.health.meter.KeyMeters;
+import dev.akkad.member.health.meter.LeaseMeters;
+import dev.akkad.member.health.meter.MemberMeters;
+import dev.akkad.member.health.meter.PortMeters;
+import dev.akkad.member.health.meter.RaftMeters;
+import dev.akkad.member.health.meter.ReadMeters;
+import dev.akkad.member.health.meter.StoreMeters;
+import dev.akkad.member.health.meter.WatchMeters;
 import java.time.Instant;
 import java.util.Map;
 

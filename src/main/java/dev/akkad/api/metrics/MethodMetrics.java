@@ -3,12 +3,12 @@ package dev.akkad.api.metrics;
 import static dev.akkad.api.metrics.MetricFamilies.SECONDS;
 
 import dev.akkad.machine.request.EtcdError;
-import dev.akkad.member.meter.Counts;
-import dev.akkad.member.meter.Distribution;
-import dev.akkad.member.meter.Distributions;
-import dev.akkad.member.meter.Latencies;
-import dev.akkad.member.meter.PortMeters;
-import dev.akkad.wire.GrpcCode;
+import dev.akkad.machine.wire.GrpcCode;
+import dev.akkad.member.health.meter.Counts;
+import dev.akkad.member.health.meter.Distribution;
+import dev.akkad.member.health.meter.Distributions;
+import dev.akkad.member.health.meter.Latencies;
+import dev.akkad.member.health.meter.PortMeters;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;

@@ -1,6 +1,6 @@
 package dev.akkad.api.metrics;
 
-import dev.akkad.member.meter.Distribution;
+import dev.akkad.member.health.meter.Distribution;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;

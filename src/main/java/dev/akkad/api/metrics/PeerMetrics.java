@@ -2,7 +2,7 @@ package dev.akkad.api.metrics;
 
 import static dev.akkad.api.metrics.MetricFamilies.SECONDS;
 
-import dev.akkad.member.meter.PeerMeters;
+import dev.akkad.member.health.meter.PeerMeters;
 
 /** {@code etcd_network_*} between members. */
 final class PeerMetrics {

@@ -1,6 +1,6 @@
 package dev.akkad.api.metrics;
 
-import dev.akkad.member.meter.Distribution;
+import dev.akkad.member.health.meter.Distribution;
 
 /**
  * etcd's metrics for things that akkad does not have: bbolt pages, raft snapshot files, the gRPC proxy. They exist, at

@@ -2,8 +2,8 @@ package dev.akkad.api.port;
 
 import dev.akkad.api.call.ClientConnection;
 import dev.akkad.base.PendingConnections;
-import dev.akkad.heap.HeapPlan;
-import dev.akkad.net.http.HeadObserver;
+import dev.akkad.base.heap.HeapPlan;
+import dev.akkad.base.net.http.HeadObserver;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;

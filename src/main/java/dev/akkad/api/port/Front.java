@@ -2,11 +2,11 @@ package dev.akkad.api.port;
 
 import dev.akkad.api.call.ListenAddress;
 import dev.akkad.base.LogThrottle;
+import dev.akkad.base.net.TcpKeepAlive;
+import dev.akkad.base.net.http.Connections;
 import dev.akkad.machine.request.StandbyState.Mode;
-import dev.akkad.member.port.Relay;
-import dev.akkad.member.port.Sockets;
-import dev.akkad.net.TcpKeepAlive;
-import dev.akkad.net.http.Connections;
+import dev.akkad.member.peer.port.Relay;
+import dev.akkad.member.peer.port.Sockets;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;

@@ -1,7 +1,7 @@
 package dev.akkad.api.port;
 
-import dev.akkad.tls.ClientHello;
-import dev.akkad.tls.HandshakeLimits;
+import dev.akkad.base.tls.ClientHello;
+import dev.akkad.base.tls.HandshakeLimits;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.ChannelHandlerContext;

@@ -1,9 +1,9 @@
 package dev.akkad.api.port;
 
-import dev.akkad.tls.BoringSsl;
-import dev.akkad.tls.ClientHello;
-import dev.akkad.tls.TlsContext;
-import dev.akkad.tls.TlsSettings;
+import dev.akkad.base.tls.BoringSsl;
+import dev.akkad.base.tls.ClientHello;
+import dev.akkad.base.tls.TlsContext;
+import dev.akkad.base.tls.TlsSettings;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.netty.handler.ssl.ApplicationProtocolNames;

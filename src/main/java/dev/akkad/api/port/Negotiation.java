@@ -1,7 +1,7 @@
 package dev.akkad.api.port;
 
 import dev.akkad.api.call.ClientConnection;
-import dev.akkad.net.http.Connections;
+import dev.akkad.base.net.http.Connections;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;

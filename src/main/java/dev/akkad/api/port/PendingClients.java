@@ -2,7 +2,7 @@ package dev.akkad.api.port;
 
 import dev.akkad.api.call.EventLoop;
 import dev.akkad.base.PendingConnections;
-import dev.akkad.net.http.Connections;
+import dev.akkad.base.net.http.Connections;
 import io.netty.channel.Channel;
 import java.util.concurrent.TimeUnit;
 

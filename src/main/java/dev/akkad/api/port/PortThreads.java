@@ -1,7 +1,7 @@
 package dev.akkad.api.port;
 
 import dev.akkad.base.DaemonThreads;
-import dev.akkad.member.port.Sockets;
+import dev.akkad.member.peer.port.Sockets;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;

@@ -1,7 +1,7 @@
 package dev.akkad.api.port;
 
 import dev.akkad.base.LogThrottle;
-import dev.akkad.tls.HandshakeFailures;
+import dev.akkad.base.tls.HandshakeFailures;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;

@@ -1,6 +1,6 @@
 package dev.akkad.api.port;
 
-import dev.akkad.net.http.HeadObserver;
+import dev.akkad.base.net.http.HeadObserver;
 import io.netty.channel.Channel;
 
 /** What a listener serves. Its methods add their handlers to the end of the pipeline, on the connection's loop. */

@@ -5,11 +5,11 @@ import dev.akkad.api.call.GrpcCall;
 import dev.akkad.machine.request.Privilege;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
+import dev.akkad.machine.wire.ByteStrings;
+import dev.akkad.machine.wire.pb.autopilotpb.AutopilotStatusResponse;
+import dev.akkad.machine.wire.pb.autopilotpb.HandOverResponse;
+import dev.akkad.machine.wire.pb.autopilotpb.PauseRequest;
 import dev.akkad.member.AutopilotStatus;
-import dev.akkad.wire.ByteStrings;
-import dev.akkad.wire.pb.autopilotpb.AutopilotStatusResponse;
-import dev.akkad.wire.pb.autopilotpb.HandOverResponse;
-import dev.akkad.wire.pb.autopilotpb.PauseRequest;
 
 /** {@code autopilotpb.Autopilot}, which etcd does not have. */
 public final class AutopilotCalls {

@@ -2,13 +2,13 @@ package dev.akkad.api.service;
 
 import com.google.protobuf.ByteString;
 import dev.akkad.base.Bytes;
+import dev.akkad.machine.mvcc.KeyRange;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Request.Compare;
 import dev.akkad.machine.request.Request.RangeOptions;
 import dev.akkad.machine.request.Request.RevisionFilter;
 import dev.akkad.machine.request.Request.SortOrder;
 import dev.akkad.machine.request.Request.SortTarget;
-import dev.akkad.mvcc.KeyRange;
 import java.util.List;
 
 /**

@@ -6,18 +6,18 @@ import dev.akkad.api.call.GrpcCall;
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
-import dev.akkad.wire.GrpcError;
-import dev.akkad.wire.GrpcErrors;
-import dev.akkad.wire.KeyValues;
-import dev.akkad.wire.pb.v3electionpb.CampaignRequest;
-import dev.akkad.wire.pb.v3electionpb.CampaignResponse;
-import dev.akkad.wire.pb.v3electionpb.LeaderKey;
-import dev.akkad.wire.pb.v3electionpb.LeaderRequest;
-import dev.akkad.wire.pb.v3electionpb.LeaderResponse;
-import dev.akkad.wire.pb.v3electionpb.ProclaimRequest;
-import dev.akkad.wire.pb.v3electionpb.ProclaimResponse;
-import dev.akkad.wire.pb.v3electionpb.ResignRequest;
-import dev.akkad.wire.pb.v3electionpb.ResignResponse;
+import dev.akkad.machine.wire.GrpcError;
+import dev.akkad.machine.wire.GrpcErrors;
+import dev.akkad.machine.wire.KeyValues;
+import dev.akkad.machine.wire.pb.v3electionpb.CampaignRequest;
+import dev.akkad.machine.wire.pb.v3electionpb.CampaignResponse;
+import dev.akkad.machine.wire.pb.v3electionpb.LeaderKey;
+import dev.akkad.machine.wire.pb.v3electionpb.LeaderRequest;
+import dev.akkad.machine.wire.pb.v3electionpb.LeaderResponse;
+import dev.akkad.machine.wire.pb.v3electionpb.ProclaimRequest;
+import dev.akkad.machine.wire.pb.v3electionpb.ProclaimResponse;
+import dev.akkad.machine.wire.pb.v3electionpb.ResignRequest;
+import dev.akkad.machine.wire.pb.v3electionpb.ResignResponse;
 
 /** {@code v3electionpb.Election} except Observe: the oldest seat leads, and its value is the proclamation. */
 public final class ElectionCalls {

@@ -2,12 +2,12 @@ package dev.akkad.api.service;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.akkad.api.call.GrpcCall;
+import dev.akkad.machine.wire.GrpcErrors;
+import dev.akkad.machine.wire.pb.health.HealthCheckRequest;
+import dev.akkad.machine.wire.pb.health.HealthCheckResponse;
+import dev.akkad.machine.wire.pb.health.HealthCheckResponse.ServingStatus;
+import dev.akkad.machine.wire.pb.health.HealthListResponse;
 import dev.akkad.member.Member;
-import dev.akkad.wire.GrpcErrors;
-import dev.akkad.wire.pb.health.HealthCheckRequest;
-import dev.akkad.wire.pb.health.HealthCheckResponse;
-import dev.akkad.wire.pb.health.HealthCheckResponse.ServingStatus;
-import dev.akkad.wire.pb.health.HealthListResponse;
 
 /** {@code grpc.health.v1.Health}: a member is serving while its state is whole and it holds no clients. */
 public final class HealthCalls {

@@ -5,7 +5,7 @@ import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
-import dev.akkad.wire.GrpcErrors;
+import dev.akkad.machine.wire.GrpcErrors;
 import java.util.function.Consumer;
 
 /** Requests that locks and elections make for their client. As in etcd, an error keeps its text but not its code. */

@@ -3,18 +3,18 @@ package dev.akkad.api.service;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.akkad.api.call.GrpcCall;
 import dev.akkad.api.call.Preconditions;
-import dev.akkad.heap.Budget;
-import dev.akkad.heap.ReadPins;
+import dev.akkad.base.heap.Budget;
+import dev.akkad.base.heap.ReadPins;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
-import dev.akkad.wire.Requests;
-import dev.akkad.wire.Responses;
-import dev.akkad.wire.pb.etcdserverpb.CompactionRequest;
-import dev.akkad.wire.pb.etcdserverpb.DeleteRangeRequest;
-import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
-import dev.akkad.wire.pb.etcdserverpb.TxnRequest;
+import dev.akkad.machine.wire.Requests;
+import dev.akkad.machine.wire.Responses;
+import dev.akkad.machine.wire.pb.etcdserverpb.CompactionRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.DeleteRangeRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.RangeRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.TxnRequest;
 
 /** {@code etcdserverpb.KV}: every call is one request to the member and one answer. */
 public final class KvCalls {

@@ -3,11 +3,11 @@ package dev.akkad.api.service;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import dev.akkad.api.call.GrpcCall;
+import dev.akkad.machine.mvcc.Revision;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.member.WatchListener;
 import dev.akkad.member.WatchListener.WatchEvent;
 import dev.akkad.member.WatchListener.WatchResponse;
-import dev.akkad.mvcc.Revision;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,7 +18,8 @@ import org.slf4j.LoggerFactory;
  */
 final class LargeRevisionSender {
     private static final Logger LOG = LoggerFactory.getLogger(LargeRevisionSender.class);
-    private static final Parser<? extends MessageLite> TYPE = dev.akkad.wire.pb.etcdserverpb.WatchResponse.parser();
+    private static final Parser<? extends MessageLite> TYPE =
+            dev.akkad.machine.wire.pb.etcdserverpb.WatchResponse.parser();
 
     private final GrpcCall call;
     private final WatchResponse first;

@@ -3,10 +3,10 @@ package dev.akkad.api.service;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.akkad.api.call.GrpcCall;
 import dev.akkad.machine.request.Response;
-import dev.akkad.wire.Requests;
-import dev.akkad.wire.pb.etcdserverpb.LeaseGrantRequest;
-import dev.akkad.wire.pb.etcdserverpb.LeaseRevokeRequest;
-import dev.akkad.wire.pb.etcdserverpb.LeaseTimeToLiveRequest;
+import dev.akkad.machine.wire.Requests;
+import dev.akkad.machine.wire.pb.etcdserverpb.LeaseGrantRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.LeaseRevokeRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.LeaseTimeToLiveRequest;
 
 /** {@code etcdserverpb.Lease} except the keep-alive stream. */
 public final class LeaseCalls {

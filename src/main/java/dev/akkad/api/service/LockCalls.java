@@ -5,11 +5,11 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.akkad.api.call.GrpcCall;
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.request.Response;
-import dev.akkad.wire.GrpcError;
-import dev.akkad.wire.pb.v3lockpb.LockRequest;
-import dev.akkad.wire.pb.v3lockpb.LockResponse;
-import dev.akkad.wire.pb.v3lockpb.UnlockRequest;
-import dev.akkad.wire.pb.v3lockpb.UnlockResponse;
+import dev.akkad.machine.wire.GrpcError;
+import dev.akkad.machine.wire.pb.v3lockpb.LockRequest;
+import dev.akkad.machine.wire.pb.v3lockpb.LockResponse;
+import dev.akkad.machine.wire.pb.v3lockpb.UnlockRequest;
+import dev.akkad.machine.wire.pb.v3lockpb.UnlockResponse;
 
 /** {@code v3lockpb.Lock}: the oldest seat in the {@link CandidateQueue} holds the lock. */
 public final class LockCalls {

@@ -1,13 +1,13 @@
 package dev.akkad.api.service;
 
 import dev.akkad.api.call.GrpcCall;
-import dev.akkad.heap.WatchMemory;
+import dev.akkad.base.heap.WatchMemory;
+import dev.akkad.machine.mvcc.Event;
+import dev.akkad.machine.mvcc.KeyRange;
 import dev.akkad.machine.request.EtcdError;
+import dev.akkad.machine.wire.pb.etcdserverpb.WatchResponse;
 import dev.akkad.member.WatchListener;
 import dev.akkad.member.WatchStream;
-import dev.akkad.mvcc.Event;
-import dev.akkad.mvcc.KeyRange;
-import dev.akkad.wire.pb.etcdserverpb.WatchResponse;
 import org.jspecify.annotations.Nullable;
 
 /**

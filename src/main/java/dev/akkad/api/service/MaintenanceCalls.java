@@ -7,15 +7,15 @@ import dev.akkad.machine.request.Downgrade;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Privilege;
 import dev.akkad.machine.request.Response;
+import dev.akkad.machine.wire.Requests;
+import dev.akkad.machine.wire.pb.etcdserverpb.AlarmRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.DefragmentResponse;
+import dev.akkad.machine.wire.pb.etcdserverpb.DowngradeInfo;
+import dev.akkad.machine.wire.pb.etcdserverpb.HashKVRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.MoveLeaderRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.MoveLeaderResponse;
+import dev.akkad.machine.wire.pb.etcdserverpb.StatusResponse;
 import dev.akkad.member.MemberStatus;
-import dev.akkad.wire.Requests;
-import dev.akkad.wire.pb.etcdserverpb.AlarmRequest;
-import dev.akkad.wire.pb.etcdserverpb.DefragmentResponse;
-import dev.akkad.wire.pb.etcdserverpb.DowngradeInfo;
-import dev.akkad.wire.pb.etcdserverpb.HashKVRequest;
-import dev.akkad.wire.pb.etcdserverpb.MoveLeaderRequest;
-import dev.akkad.wire.pb.etcdserverpb.MoveLeaderResponse;
-import dev.akkad.wire.pb.etcdserverpb.StatusResponse;
 
 /** {@code etcdserverpb.Maintenance} without Snapshot and Downgrade. */
 public final class MaintenanceCalls {

@@ -3,16 +3,16 @@ package dev.akkad.api.service;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.akkad.api.call.GrpcCall;
 import dev.akkad.base.Bytes;
+import dev.akkad.machine.mvcc.KeyRange;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
-import dev.akkad.mvcc.KeyRange;
-import dev.akkad.wire.GrpcErrors;
-import dev.akkad.wire.KeyValues;
-import dev.akkad.wire.Requests;
-import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
-import dev.akkad.wire.pb.etcdserverpb.RangeResponse;
-import dev.akkad.wire.pb.etcdserverpb.RangeStreamResponse;
+import dev.akkad.machine.wire.GrpcErrors;
+import dev.akkad.machine.wire.KeyValues;
+import dev.akkad.machine.wire.Requests;
+import dev.akkad.machine.wire.pb.etcdserverpb.RangeRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.RangeResponse;
+import dev.akkad.machine.wire.pb.etcdserverpb.RangeStreamResponse;
 
 /**
  * {@code KV/RangeStream}: one range in parts, sent as fast as the client reads.

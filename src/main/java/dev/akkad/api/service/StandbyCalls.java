@@ -4,18 +4,18 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.akkad.api.call.GrpcCall;
 import dev.akkad.api.call.ListenAddress;
 import dev.akkad.base.Checks;
-import dev.akkad.lineage.Lineage;
+import dev.akkad.machine.lineage.Lineage;
 import dev.akkad.machine.request.Privilege;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
 import dev.akkad.machine.request.StandbyRequest;
+import dev.akkad.machine.wire.ByteStrings;
+import dev.akkad.machine.wire.GrpcCode;
+import dev.akkad.machine.wire.GrpcError;
+import dev.akkad.machine.wire.StandbyMessages;
+import dev.akkad.machine.wire.pb.standbypb.StandbyChange;
+import dev.akkad.machine.wire.pb.standbypb.StandbyStatus;
 import dev.akkad.member.InitialAuthState;
-import dev.akkad.wire.ByteStrings;
-import dev.akkad.wire.GrpcCode;
-import dev.akkad.wire.GrpcError;
-import dev.akkad.wire.StandbyMessages;
-import dev.akkad.wire.pb.standbypb.StandbyChange;
-import dev.akkad.wire.pb.standbypb.StandbyStatus;
 
 /** {@code standbypb.Standby}, which etcd does not have. */
 public final class StandbyCalls {

@@ -1,12 +1,12 @@
 package dev.akkad.api.service;
 
-import dev.akkad.lineage.Lineage;
-import dev.akkad.member.codec.MemberReport;
-import dev.akkad.member.verdict.ClusterView;
-import dev.akkad.member.verdict.Finding;
-import dev.akkad.member.verdict.MemberView;
-import dev.akkad.member.verdict.Verdicts;
-import dev.akkad.wire.pb.verdictpb.VerdictResponse;
+import dev.akkad.machine.lineage.Lineage;
+import dev.akkad.machine.wire.pb.verdictpb.VerdictResponse;
+import dev.akkad.member.health.verdict.ClusterView;
+import dev.akkad.member.health.verdict.Finding;
+import dev.akkad.member.health.verdict.MemberView;
+import dev.akkad.member.health.verdict.Verdicts;
+import dev.akkad.member.peer.codec.MemberReport;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;

@@ -6,15 +6,15 @@ import dev.akkad.api.call.DelayedWatches;
 import dev.akkad.api.call.GrpcCall;
 import dev.akkad.api.call.GrpcStream;
 import dev.akkad.api.limit.Demand;
-import dev.akkad.heap.WatchMemory;
+import dev.akkad.base.heap.WatchMemory;
+import dev.akkad.machine.mvcc.KeyRange;
 import dev.akkad.machine.request.EtcdError;
+import dev.akkad.machine.wire.Requests;
+import dev.akkad.machine.wire.pb.etcdserverpb.WatchCreateRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.WatchRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.WatchResponse;
 import dev.akkad.member.WatchListener;
 import dev.akkad.member.WatchStream;
-import dev.akkad.mvcc.KeyRange;
-import dev.akkad.wire.Requests;
-import dev.akkad.wire.pb.etcdserverpb.WatchCreateRequest;
-import dev.akkad.wire.pb.etcdserverpb.WatchRequest;
-import dev.akkad.wire.pb.etcdserverpb.WatchResponse;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -365,7 +365,7 @@ public final class WatchCall implements GrpcStream, WatchListener {
         }
         UnreadEvents rest = next.response().rest();
         if (rest == null) {
-            call.send(frames.of(next.response()), dev.akkad.wire.pb.etcdserverpb.WatchResponse.parser());
+            call.send(frames.of(next.response()), dev.akkad.machine.wire.pb.etcdserverpb.WatchResponse.parser());
         } else {
             large = new LargeRevisionSender(call, next.response(), rest);
         }

@@ -1,7 +1,7 @@
 package dev.akkad.api.service;
 
 import dev.akkad.api.call.GrpcCall;
-import dev.akkad.heap.WatchMemory;
+import dev.akkad.base.heap.WatchMemory;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.member.WatchListener.WatchResponse;
 import dev.akkad.member.WatchStream;

@@ -2,10 +2,10 @@ package dev.akkad.api.service;
 
 import com.google.protobuf.CodedOutputStream;
 import dev.akkad.api.call.Frames;
+import dev.akkad.machine.wire.Origin;
+import dev.akkad.machine.wire.WatchWire;
 import dev.akkad.member.WatchListener.WatchEvent;
 import dev.akkad.member.WatchListener.WatchResponse;
-import dev.akkad.wire.Origin;
-import dev.akkad.wire.WatchWire;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -103,7 +103,7 @@ final class WatchFrames {
     }
 
     private byte[] cancellation(WatchResponse response) {
-        return Frames.encode(dev.akkad.wire.pb.etcdserverpb.WatchResponse.newBuilder()
+        return Frames.encode(dev.akkad.machine.wire.pb.etcdserverpb.WatchResponse.newBuilder()
                 .setHeader(origin.header(response.revision()))
                 .setWatchId(response.watchId())
                 .setCreated(response.created())

@@ -1,7 +1,7 @@
 package dev.akkad.api.service;
 
 import dev.akkad.member.WatchListener.WatchResponse;
-import dev.akkad.member.meter.WatchMeters;
+import dev.akkad.member.health.meter.WatchMeters;
 
 /**
  * Times the responses of one watch stream, from the session's hand-over until they are encoded and written. On the loop

@@ -6,9 +6,9 @@ import static dev.akkad.bench.compare.Row.Group.OVERVIEW;
 
 import dev.akkad.bench.MixLoad;
 import dev.akkad.bench.compare.load.GoLoad;
-import dev.akkad.toolkit.parser.Command;
-import dev.akkad.toolkit.parser.Flag;
-import dev.akkad.toolkit.parser.Invocation;
+import dev.akkad.tools.parser.Command;
+import dev.akkad.tools.parser.Flag;
+import dev.akkad.tools.parser.Invocation;
 
 /** {@code compare}: starts the servers itself and prints a table. */
 public final class CompareCommand {

@@ -11,7 +11,7 @@ import dev.akkad.bench.LoadSettings;
 import dev.akkad.bench.MixLoad;
 import dev.akkad.bench.compare.probe.Disk;
 import dev.akkad.bench.compare.trial.Options;
-import dev.akkad.toolkit.parser.Values;
+import dev.akkad.tools.parser.Values;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

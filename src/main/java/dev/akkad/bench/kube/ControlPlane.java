@@ -3,7 +3,7 @@ package dev.akkad.bench.kube;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.akkad.bench.BenchException;
-import dev.akkad.kubernetes.ApiClient;
+import dev.akkad.tools.kubernetes.ApiClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

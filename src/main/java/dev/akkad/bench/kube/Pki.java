@@ -1,9 +1,9 @@
 package dev.akkad.bench.kube;
 
+import dev.akkad.base.tls.ClientTls;
+import dev.akkad.base.tls.TlsException;
 import dev.akkad.bench.BenchException;
-import dev.akkad.kubernetes.ApiClient;
-import dev.akkad.tls.ClientTls;
-import dev.akkad.tls.TlsException;
+import dev.akkad.tools.kubernetes.ApiClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

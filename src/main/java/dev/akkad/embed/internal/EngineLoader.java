@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EngineLoader extends URLClassLoader {
     private static final String API = "dev.akkad.embed.";
-    private static final String ENGINE = "dev.akkad.engine.EmbeddedEngine";
+    private static final String ENGINE = "dev.akkad.sim.engine.EmbeddedEngine";
 
-    private static final String WORLDS = "dev.akkad.engine.worlds.EmbeddedWorlds";
+    private static final String WORLDS = "dev.akkad.sim.engine.worlds.EmbeddedWorlds";
 
     /** The platform's loader also finds the packages of the application's modules, such as its own Vert.x. */
     private static final Set<String> ON_MODULE_PATH = ModuleLayer.boot().configuration().modules().stream()

@@ -1,11 +1,11 @@
 package dev.akkad.machine.browse;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.mvcc.KeyRange;
-import dev.akkad.mvcc.KeyValue;
-import dev.akkad.mvcc.KeyVersion;
-import dev.akkad.mvcc.Keyspace;
-import dev.akkad.mvcc.VersionVisitor;
+import dev.akkad.machine.mvcc.KeyRange;
+import dev.akkad.machine.mvcc.KeyValue;
+import dev.akkad.machine.mvcc.KeyVersion;
+import dev.akkad.machine.mvcc.Keyspace;
+import dev.akkad.machine.mvcc.VersionVisitor;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;

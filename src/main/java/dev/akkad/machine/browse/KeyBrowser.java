@@ -1,14 +1,14 @@
 package dev.akkad.machine.browse;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.lease.Leases;
+import dev.akkad.machine.lease.Leases;
+import dev.akkad.machine.mvcc.KeyRange;
+import dev.akkad.machine.mvcc.KeyValueCodec;
+import dev.akkad.machine.mvcc.KeyVersion;
+import dev.akkad.machine.mvcc.Keyspace;
+import dev.akkad.machine.mvcc.RevisionHead;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.StandbyRequest;
-import dev.akkad.mvcc.KeyRange;
-import dev.akkad.mvcc.KeyValueCodec;
-import dev.akkad.mvcc.KeyVersion;
-import dev.akkad.mvcc.Keyspace;
-import dev.akkad.mvcc.RevisionHead;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Iterator;

@@ -3,12 +3,12 @@ package dev.akkad.machine.browse;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.lease.Lease;
-import dev.akkad.lease.Leases;
-import dev.akkad.mvcc.KeyRange;
-import dev.akkad.mvcc.KeyValue;
-import dev.akkad.mvcc.KeyVersion;
-import dev.akkad.mvcc.Keyspace;
+import dev.akkad.machine.lease.Lease;
+import dev.akkad.machine.lease.Leases;
+import dev.akkad.machine.mvcc.KeyRange;
+import dev.akkad.machine.mvcc.KeyValue;
+import dev.akkad.machine.mvcc.KeyVersion;
+import dev.akkad.machine.mvcc.Keyspace;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;

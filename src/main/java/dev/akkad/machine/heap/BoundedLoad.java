@@ -3,14 +3,14 @@ package dev.akkad.machine.heap;
 import dev.akkad.base.Bytes;
 import dev.akkad.base.HeapTooSmallException;
 import dev.akkad.base.PrefixCoded;
-import dev.akkad.heap.HeapPlan;
-import dev.akkad.lease.Lease;
-import dev.akkad.lease.Leases;
+import dev.akkad.base.heap.HeapPlan;
+import dev.akkad.machine.lease.Lease;
+import dev.akkad.machine.lease.Leases;
+import dev.akkad.machine.mvcc.IndexSize;
+import dev.akkad.machine.mvcc.KeyValue;
+import dev.akkad.machine.mvcc.KeyValueCodec;
+import dev.akkad.machine.mvcc.Keyspace;
 import dev.akkad.machine.storage.MachineStore;
-import dev.akkad.mvcc.IndexSize;
-import dev.akkad.mvcc.KeyValue;
-import dev.akkad.mvcc.KeyValueCodec;
-import dev.akkad.mvcc.Keyspace;
 
 /** Loads the leases and the index within a bound on their heap. If they do not fit, it estimates what they need. */
 public final class BoundedLoad {

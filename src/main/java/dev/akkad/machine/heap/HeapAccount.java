@@ -1,13 +1,13 @@
 package dev.akkad.machine.heap;
 
-import dev.akkad.auth.Accounts;
-import dev.akkad.auth.Role;
-import dev.akkad.auth.User;
 import dev.akkad.base.Bytes;
-import dev.akkad.lease.Leases;
+import dev.akkad.machine.auth.Accounts;
+import dev.akkad.machine.auth.Role;
+import dev.akkad.machine.auth.User;
+import dev.akkad.machine.lease.Leases;
+import dev.akkad.machine.mvcc.IndexSize;
+import dev.akkad.machine.mvcc.Keyspace;
 import dev.akkad.machine.storage.MachineStore;
-import dev.akkad.mvcc.IndexSize;
-import dev.akkad.mvcc.Keyspace;
 import org.jspecify.annotations.Nullable;
 
 /** The account of what lasts on the heap: keys, their history, leases, users and alarms. Any thread may read it. */

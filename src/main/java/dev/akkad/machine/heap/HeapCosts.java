@@ -1,16 +1,16 @@
 package dev.akkad.machine.heap;
 
-import dev.akkad.auth.Role;
-import dev.akkad.auth.User;
 import dev.akkad.base.Bytes;
 import dev.akkad.base.PrefixCoded;
+import dev.akkad.machine.auth.Role;
+import dev.akkad.machine.auth.User;
+import dev.akkad.machine.mvcc.IndexSize;
+import dev.akkad.machine.mvcc.KeyVersion;
+import dev.akkad.machine.mvcc.Keyspace;
+import dev.akkad.machine.mvcc.VersionVisitor;
 import dev.akkad.machine.request.AuthRequest;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.StandbyRequest;
-import dev.akkad.mvcc.IndexSize;
-import dev.akkad.mvcc.KeyVersion;
-import dev.akkad.mvcc.Keyspace;
-import dev.akkad.mvcc.VersionVisitor;
 import java.util.List;
 import java.util.function.ToLongFunction;
 

@@ -1,11 +1,11 @@
 package dev.akkad.machine.kv;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.machine.mvcc.KeyValue;
+import dev.akkad.machine.mvcc.KeyVersion;
+import dev.akkad.machine.mvcc.Keyspace;
 import dev.akkad.machine.request.Request.Compare;
 import dev.akkad.machine.request.Request.Compare.Target;
-import dev.akkad.mvcc.KeyValue;
-import dev.akkad.mvcc.KeyVersion;
-import dev.akkad.mvcc.Keyspace;
 import java.util.List;
 
 /** Evaluates a transaction's compares against the state at one revision. */

@@ -1,12 +1,12 @@
 package dev.akkad.machine.kv;
 
-import dev.akkad.mvcc.Event;
-import dev.akkad.mvcc.KeyRange;
-import dev.akkad.mvcc.KeyValue;
-import dev.akkad.mvcc.KeyVersion;
-import dev.akkad.mvcc.Keyspace;
-import dev.akkad.mvcc.Revision;
-import dev.akkad.mvcc.RevisionPart;
+import dev.akkad.machine.mvcc.Event;
+import dev.akkad.machine.mvcc.KeyRange;
+import dev.akkad.machine.mvcc.KeyValue;
+import dev.akkad.machine.mvcc.KeyVersion;
+import dev.akkad.machine.mvcc.Keyspace;
+import dev.akkad.machine.mvcc.Revision;
+import dev.akkad.machine.mvcc.RevisionPart;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.function.Predicate;

@@ -1,16 +1,16 @@
 package dev.akkad.machine.kv;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.lease.Leases;
+import dev.akkad.machine.lease.Leases;
+import dev.akkad.machine.mvcc.KeyRange;
+import dev.akkad.machine.mvcc.KeyValue;
+import dev.akkad.machine.mvcc.KeyVersion;
+import dev.akkad.machine.mvcc.Keyspace;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Request.Op;
 import dev.akkad.machine.request.Response;
-import dev.akkad.mvcc.KeyRange;
-import dev.akkad.mvcc.KeyValue;
-import dev.akkad.mvcc.KeyVersion;
-import dev.akkad.mvcc.Keyspace;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,11 @@
 package dev.akkad.machine.kv;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.machine.mvcc.KeyRange;
+import dev.akkad.machine.mvcc.KeyValue;
+import dev.akkad.machine.mvcc.KeyVersion;
+import dev.akkad.machine.mvcc.Keyspace;
+import dev.akkad.machine.mvcc.VersionVisitor;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
@@ -9,11 +14,6 @@ import dev.akkad.machine.request.Request.RevisionFilter;
 import dev.akkad.machine.request.Request.SortOrder;
 import dev.akkad.machine.request.Request.SortTarget;
 import dev.akkad.machine.request.Response;
-import dev.akkad.mvcc.KeyRange;
-import dev.akkad.mvcc.KeyValue;
-import dev.akkad.mvcc.KeyVersion;
-import dev.akkad.mvcc.Keyspace;
-import dev.akkad.mvcc.VersionVisitor;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -2,16 +2,16 @@ package dev.akkad.machine.kv;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.base.SizeLimits;
+import dev.akkad.machine.mvcc.KeyValueCodec;
+import dev.akkad.machine.mvcc.Keyspace;
+import dev.akkad.machine.mvcc.RecentLists;
+import dev.akkad.machine.mvcc.StoredKeyValues;
+import dev.akkad.machine.mvcc.VersionVisitor;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.RangeParts;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Request.Delivery;
 import dev.akkad.machine.request.Response;
-import dev.akkad.mvcc.KeyValueCodec;
-import dev.akkad.mvcc.Keyspace;
-import dev.akkad.mvcc.RecentLists;
-import dev.akkad.mvcc.StoredKeyValues;
-import dev.akkad.mvcc.VersionVisitor;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package dev.akkad.machine.kv;
 
-import dev.akkad.mvcc.KeyValue;
+import dev.akkad.machine.mvcc.KeyValue;
 
 /** The memory budget of a response, so that a few large ranges cannot exhaust the heap. */
 public interface ReadBudget {

@@ -1,12 +1,12 @@
 package dev.akkad.machine.kv;
 
+import dev.akkad.machine.mvcc.Keyspace;
+import dev.akkad.machine.mvcc.KeyspaceHash;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
 import dev.akkad.machine.storage.CompactionHashes;
-import dev.akkad.mvcc.Keyspace;
-import dev.akkad.mvcc.KeyspaceHash;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,7 +1,7 @@
 package dev.akkad.machine.request;
 
-import dev.akkad.auth.Permission;
 import dev.akkad.base.Bytes;
+import dev.akkad.machine.auth.Permission;
 
 /** Requests of the Auth service, named as in etcd's API. None contains a plaintext password. */
 public sealed interface AuthRequest extends Request.Auth {

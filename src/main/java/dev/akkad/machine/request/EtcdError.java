@@ -118,7 +118,7 @@ public enum EtcdError {
             "akkad: a member of the pair is absent; wait until it has rejoined, or remove it"),
     PAIR_MEMBER_SILENT(Code.UNAVAILABLE, "akkad: a member of the pair does not answer; try again after the takeover");
 
-    /** The gRPC codes by name; their numbers are in {@code wire}. */
+    /** The gRPC codes by name; their numbers are in {@code machine.wire}. */
     public enum Code {
         UNKNOWN,
         INVALID_ARGUMENT,

@@ -1,9 +1,9 @@
 package dev.akkad.machine.request;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.mvcc.KeyRange;
-import dev.akkad.mvcc.KeyValueCodec;
-import dev.akkad.mvcc.StoredKeyValues;
+import dev.akkad.machine.mvcc.KeyRange;
+import dev.akkad.machine.mvcc.KeyValueCodec;
+import dev.akkad.machine.mvcc.StoredKeyValues;
 
 /**
  * The key-values of a long response that have not been read yet. They are read part by part, as the client takes them,

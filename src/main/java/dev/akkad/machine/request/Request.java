@@ -1,10 +1,10 @@
 package dev.akkad.machine.request;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.lease.Checkpoint;
-import dev.akkad.lineage.Lineage;
-import dev.akkad.mvcc.KeyRange;
-import dev.akkad.mvcc.KeyVersion;
+import dev.akkad.machine.lease.Checkpoint;
+import dev.akkad.machine.lineage.Lineage;
+import dev.akkad.machine.mvcc.KeyRange;
+import dev.akkad.machine.mvcc.KeyVersion;
 import java.util.List;
 
 /** A request to the state machine; names and fields as in etcd's API. */

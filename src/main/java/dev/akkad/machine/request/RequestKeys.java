@@ -1,7 +1,7 @@
 package dev.akkad.machine.request;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.mvcc.KeyRange;
+import dev.akkad.machine.mvcc.KeyRange;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package dev.akkad.machine.request;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.lease.Leases;
+import dev.akkad.machine.lease.Leases;
 import java.util.List;
 import java.util.Optional;
 

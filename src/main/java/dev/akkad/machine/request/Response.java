@@ -1,8 +1,8 @@
 package dev.akkad.machine.request;
 
-import dev.akkad.auth.Permission;
 import dev.akkad.base.Bytes;
-import dev.akkad.mvcc.KeyValue;
+import dev.akkad.machine.auth.Permission;
+import dev.akkad.machine.mvcc.KeyValue;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package dev.akkad.machine.request;
 
-import dev.akkad.auth.Accounts;
+import dev.akkad.machine.auth.Accounts;
 import java.util.List;
 
 /**

@@ -2,7 +2,7 @@ package dev.akkad.machine.request;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.base.KeyUnion;
-import dev.akkad.mvcc.KeyRange;
+import dev.akkad.machine.mvcc.KeyRange;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;

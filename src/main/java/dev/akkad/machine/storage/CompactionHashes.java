@@ -1,6 +1,6 @@
 package dev.akkad.machine.storage;
 
-import dev.akkad.mvcc.KeyspaceHash;
+import dev.akkad.machine.mvcc.KeyspaceHash;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

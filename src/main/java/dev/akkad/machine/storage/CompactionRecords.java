@@ -1,10 +1,10 @@
 package dev.akkad.machine.storage;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.machine.mvcc.Keyspace;
+import dev.akkad.machine.mvcc.Revision;
+import dev.akkad.machine.mvcc.RevisionCodec;
 import dev.akkad.machine.storage.MachineStore.Bucket;
-import dev.akkad.mvcc.Keyspace;
-import dev.akkad.mvcc.Revision;
-import dev.akkad.mvcc.RevisionCodec;
 
 /** Persists the compact revision: once when a compaction is applied, and again when its deletions are finished. */
 public final class CompactionRecords {

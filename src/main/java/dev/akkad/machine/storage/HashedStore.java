@@ -1,11 +1,11 @@
 package dev.akkad.machine.storage;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.mvcc.ChecksumVisitor;
-import dev.akkad.mvcc.IndexCacheStorage;
-import dev.akkad.mvcc.RecentLists;
-import dev.akkad.mvcc.Revision;
-import dev.akkad.mvcc.RevisionHead;
+import dev.akkad.machine.mvcc.ChecksumVisitor;
+import dev.akkad.machine.mvcc.IndexCacheStorage;
+import dev.akkad.machine.mvcc.RecentLists;
+import dev.akkad.machine.mvcc.Revision;
+import dev.akkad.machine.mvcc.RevisionHead;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;

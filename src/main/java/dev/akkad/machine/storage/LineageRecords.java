@@ -1,7 +1,7 @@
 package dev.akkad.machine.storage;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.lineage.Lineage;
+import dev.akkad.machine.lineage.Lineage;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.storage.MachineStore.Bucket;
 import java.util.Objects;

@@ -1,7 +1,7 @@
 package dev.akkad.machine.storage;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.mvcc.RevisionStore;
+import dev.akkad.machine.mvcc.RevisionStore;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,8 +1,8 @@
 package dev.akkad.machine.storage;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.machine.mvcc.JoinedCrc;
 import dev.akkad.machine.storage.MachineStore.Bucket;
-import dev.akkad.mvcc.JoinedCrc;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;

@@ -1,10 +1,10 @@
 package dev.akkad.member.auth;
 
-import dev.akkad.auth.Accounts;
 import dev.akkad.machine.Machine;
+import dev.akkad.machine.auth.Accounts;
+import dev.akkad.machine.mvcc.KeyRange;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Principal;
-import dev.akkad.mvcc.KeyRange;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package dev.akkad.member.auth;
 
-import dev.akkad.heap.Budget;
-import dev.akkad.heap.HeapPlan;
-import dev.akkad.heap.HeapPool;
+import dev.akkad.base.heap.Budget;
+import dev.akkad.base.heap.HeapPlan;
+import dev.akkad.base.heap.HeapPool;
 import dev.akkad.machine.AuthChange;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,7 +1,7 @@
 package dev.akkad.member.consensus;
 
 import dev.akkad.base.LogThrottle;
-import dev.akkad.member.time.Clock;
+import dev.akkad.member.runtime.time.Clock;
 import dev.akkad.raft.ElectionLoss;
 import dev.akkad.raft.Step;
 import dev.akkad.raft.VoteRefusal;

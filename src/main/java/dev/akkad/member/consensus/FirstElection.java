@@ -1,9 +1,9 @@
 package dev.akkad.member.consensus;
 
-import dev.akkad.member.settings.MemberSettings;
-import dev.akkad.member.state.Connections;
-import dev.akkad.member.state.MemberEnvironment;
-import dev.akkad.member.time.Clock;
+import dev.akkad.member.runtime.settings.MemberSettings;
+import dev.akkad.member.runtime.state.Connections;
+import dev.akkad.member.runtime.state.MemberEnvironment;
+import dev.akkad.member.runtime.time.Clock;
 import dev.akkad.raft.Input;
 import dev.akkad.raft.Raft;
 import dev.akkad.raft.RoleName;

@@ -1,16 +1,16 @@
 package dev.akkad.member.consensus;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.lineage.Lineage;
+import dev.akkad.machine.lineage.Lineage;
 import dev.akkad.machine.request.Principal;
 import dev.akkad.machine.request.Request;
-import dev.akkad.member.state.MemberEnvironment;
-import dev.akkad.member.state.PeerHistories;
+import dev.akkad.machine.wire.EntryCodec;
+import dev.akkad.member.runtime.state.MemberEnvironment;
+import dev.akkad.member.runtime.state.PeerHistories;
 import dev.akkad.raft.Entry;
 import dev.akkad.raft.ForceNewCluster;
 import dev.akkad.raft.RaftEvent;
 import dev.akkad.raft.RaftLog;
-import dev.akkad.wire.EntryCodec;
 import java.util.List;
 import java.util.Optional;
 

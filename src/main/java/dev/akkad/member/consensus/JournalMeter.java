@@ -1,8 +1,8 @@
 package dev.akkad.member.consensus;
 
-import dev.akkad.member.journal.JournalLogs;
-import dev.akkad.member.meter.RaftMeters;
-import dev.akkad.member.state.MemberEnvironment;
+import dev.akkad.member.consensus.journal.JournalLogs;
+import dev.akkad.member.health.meter.RaftMeters;
+import dev.akkad.member.runtime.state.MemberEnvironment;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,10 +1,10 @@
 package dev.akkad.member.consensus;
 
-import dev.akkad.member.state.ConfirmedRound;
-import dev.akkad.member.state.InFlight;
-import dev.akkad.member.state.MachineState;
-import dev.akkad.member.state.MemberEnvironment;
-import dev.akkad.member.state.PendingRead;
+import dev.akkad.member.runtime.state.ConfirmedRound;
+import dev.akkad.member.runtime.state.InFlight;
+import dev.akkad.member.runtime.state.MachineState;
+import dev.akkad.member.runtime.state.MemberEnvironment;
+import dev.akkad.member.runtime.state.PendingRead;
 import dev.akkad.raft.Input;
 import dev.akkad.raft.Raft;
 import dev.akkad.raft.Step;

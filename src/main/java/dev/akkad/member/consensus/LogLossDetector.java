@@ -2,8 +2,8 @@ package dev.akkad.member.consensus;
 
 import akka.actor.typed.ActorRef;
 import dev.akkad.member.ExitReason;
-import dev.akkad.member.protocol.GuardianCommand;
-import dev.akkad.member.settings.AutopilotSettings;
+import dev.akkad.member.runtime.protocol.GuardianCommand;
+import dev.akkad.member.runtime.settings.AutopilotSettings;
 import dev.akkad.raft.Message;
 import dev.akkad.raft.Raft;
 import dev.akkad.raft.Step;

@@ -1,10 +1,10 @@
 package dev.akkad.member.consensus;
 
-import dev.akkad.heap.HeapPool;
-import dev.akkad.member.meter.Milestones;
-import dev.akkad.member.settings.MemberSettings;
-import dev.akkad.member.snapshot.TransferTiming;
-import dev.akkad.member.time.Durations;
+import dev.akkad.base.heap.HeapPool;
+import dev.akkad.member.consensus.snapshot.TransferTiming;
+import dev.akkad.member.health.meter.Milestones;
+import dev.akkad.member.runtime.settings.MemberSettings;
+import dev.akkad.member.runtime.time.Durations;
 import dev.akkad.raft.Raft;
 import java.util.function.LongPredicate;
 

@@ -1,12 +1,12 @@
 package dev.akkad.member.consensus;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.member.state.InFlight;
-import dev.akkad.member.state.PendingRequests;
-import dev.akkad.member.state.Proposal;
+import dev.akkad.machine.wire.EntryCodec;
+import dev.akkad.member.runtime.state.InFlight;
+import dev.akkad.member.runtime.state.PendingRequests;
+import dev.akkad.member.runtime.state.Proposal;
 import dev.akkad.raft.Entry;
 import dev.akkad.raft.Raft;
-import dev.akkad.wire.EntryCodec;
 import java.util.List;
 import java.util.SortedMap;
 

@@ -1,6 +1,6 @@
 package dev.akkad.member.consensus;
 
-import dev.akkad.member.settings.MemberSettings;
+import dev.akkad.member.runtime.settings.MemberSettings;
 import dev.akkad.raft.RaftSettings;
 
 /** Derives the core's settings from the member's. */

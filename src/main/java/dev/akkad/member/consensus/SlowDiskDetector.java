@@ -1,7 +1,7 @@
 package dev.akkad.member.consensus;
 
-import dev.akkad.member.meter.DiskTime;
-import dev.akkad.member.time.Clock;
+import dev.akkad.member.health.meter.DiskTime;
+import dev.akkad.member.runtime.time.Clock;
 import dev.akkad.raft.Input;
 import dev.akkad.raft.Raft;
 import java.time.Duration;

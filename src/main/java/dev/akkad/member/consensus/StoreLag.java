@@ -1,6 +1,6 @@
 package dev.akkad.member.consensus;
 
-import dev.akkad.member.codec.MemberReport;
+import dev.akkad.member.peer.codec.MemberReport;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.akkad.member.consensus;
 
-import dev.akkad.member.time.Clock;
-import dev.akkad.member.time.Durations;
+import dev.akkad.member.runtime.time.Clock;
+import dev.akkad.member.runtime.time.Durations;
 import java.time.Duration;
 import java.util.function.BiConsumer;
 

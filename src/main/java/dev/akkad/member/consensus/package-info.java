@@ -12,8 +12,8 @@
  *   <li>Other actors know of the core only what {@code RaftViewPublisher} publishes at the end of a turn.
  *   <li>The log is never compacted past the store's durable index ({@code LogTrimmer}), and its memory is bounded
  *       ({@code LogPressure}). A leader whose store alone stands still gives way ({@code StoreLag}).
- *   <li>{@code SnapshotSenders} starts the transfers of {@code member.snapshot}, and keeps the entries that follow
- *       them.
+ *   <li>{@code SnapshotSenders} starts the transfers of {@code member.consensus.snapshot}, and keeps the entries that
+ *       follow them.
  *   <li>A member that has lost acknowledged data exits ({@code FoundingCheck}, {@code LogLossDetector}).
  * </ul>
  */

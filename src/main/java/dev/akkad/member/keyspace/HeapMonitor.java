@@ -1,8 +1,8 @@
 package dev.akkad.member.keyspace;
 
 import dev.akkad.base.ByteCounts;
-import dev.akkad.heap.HeapPlan;
-import dev.akkad.heap.HeapPool;
+import dev.akkad.base.heap.HeapPlan;
+import dev.akkad.base.heap.HeapPool;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -2,9 +2,9 @@ package dev.akkad.member.keyspace;
 
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.kv.ReadBudget;
+import dev.akkad.machine.wire.EntryCodec;
 import dev.akkad.raft.ConfigChange;
 import dev.akkad.raft.Entry;
-import dev.akkad.wire.EntryCodec;
 
 /** Gives an entry the effect that {@link Applier} gives it, for a tool that has no clients to answer. */
 public final class OfflineApplier {

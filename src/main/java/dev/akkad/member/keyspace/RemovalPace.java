@@ -1,10 +1,10 @@
 package dev.akkad.member.keyspace;
 
-import dev.akkad.heap.HeapPlan;
-import dev.akkad.heap.ReadPins;
+import dev.akkad.base.heap.HeapPlan;
+import dev.akkad.base.heap.ReadPins;
 import dev.akkad.machine.Machine;
-import dev.akkad.member.state.MachineState;
-import dev.akkad.member.state.MemberEnvironment;
+import dev.akkad.member.runtime.state.MachineState;
+import dev.akkad.member.runtime.state.MemberEnvironment;
 import dev.akkad.store.records.CheckpointStore;
 import java.util.function.Predicate;
 

@@ -2,7 +2,7 @@ package dev.akkad.member.keyspace;
 
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.StandbyRequest;
-import dev.akkad.member.time.Clock;
+import dev.akkad.member.runtime.time.Clock;
 import java.time.Duration;
 import java.util.function.Consumer;
 

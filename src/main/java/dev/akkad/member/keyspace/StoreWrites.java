@@ -2,7 +2,7 @@ package dev.akkad.member.keyspace;
 
 import akka.actor.typed.ActorRef;
 import dev.akkad.machine.Machine;
-import dev.akkad.member.protocol.RaftCommand;
+import dev.akkad.member.runtime.protocol.RaftCommand;
 import dev.akkad.store.records.CheckpointStore;
 import java.util.function.BooleanSupplier;
 

@@ -1,9 +1,9 @@
 package dev.akkad.member.keyspace;
 
-import dev.akkad.member.meter.Distribution;
-import dev.akkad.member.meter.MemberMeters;
-import dev.akkad.member.meter.Pauses;
-import dev.akkad.member.time.Clock;
+import dev.akkad.member.health.meter.Distribution;
+import dev.akkad.member.health.meter.MemberMeters;
+import dev.akkad.member.health.meter.Pauses;
+import dev.akkad.member.runtime.time.Clock;
 import dev.akkad.store.records.CheckpointStore;
 import java.io.IOException;
 import java.util.OptionalLong;

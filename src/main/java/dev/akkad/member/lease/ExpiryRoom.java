@@ -1,9 +1,9 @@
 package dev.akkad.member.lease;
 
 import dev.akkad.machine.Machine;
-import dev.akkad.member.state.DeleteRoom;
-import dev.akkad.member.state.MachineState;
-import dev.akkad.member.time.Clock;
+import dev.akkad.member.runtime.state.DeleteRoom;
+import dev.akkad.member.runtime.state.MachineState;
+import dev.akkad.member.runtime.time.Clock;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

@@ -4,10 +4,10 @@ import dev.akkad.machine.Machine;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Principal;
 import dev.akkad.machine.request.Privilege;
-import dev.akkad.member.codec.PeerMessage;
-import dev.akkad.member.protocol.LeaseCommand;
-import dev.akkad.member.protocol.LeaseCommand.KeepAlive;
-import dev.akkad.member.protocol.LeaseCommand.TimeToLive;
+import dev.akkad.member.peer.codec.PeerMessage;
+import dev.akkad.member.runtime.protocol.LeaseCommand;
+import dev.akkad.member.runtime.protocol.LeaseCommand.KeepAlive;
+import dev.akkad.member.runtime.protocol.LeaseCommand.TimeToLive;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

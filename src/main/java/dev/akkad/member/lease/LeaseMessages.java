@@ -1,12 +1,12 @@
 package dev.akkad.member.lease;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.member.codec.PeerCodec;
-import dev.akkad.member.codec.PeerMessage;
-import dev.akkad.member.meter.Drops;
-import dev.akkad.member.remote.PeerTransport.Lane;
-import dev.akkad.member.state.MemberEnvironment;
-import dev.akkad.member.state.PeerState;
+import dev.akkad.member.health.meter.Drops;
+import dev.akkad.member.peer.codec.PeerCodec;
+import dev.akkad.member.peer.codec.PeerMessage;
+import dev.akkad.member.peer.remote.PeerTransport.Lane;
+import dev.akkad.member.runtime.state.MemberEnvironment;
+import dev.akkad.member.runtime.state.PeerState;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

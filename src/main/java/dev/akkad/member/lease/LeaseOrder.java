@@ -1,12 +1,12 @@
 package dev.akkad.member.lease;
 
-import dev.akkad.lease.LeaseClock;
+import dev.akkad.machine.lease.LeaseClock;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Response;
-import dev.akkad.member.codec.PeerMessage.LeaseOrderRequest;
-import dev.akkad.member.codec.PeerMessage.LeaseOrderResponse;
-import dev.akkad.member.protocol.LeaseCommand.ListByExpiry;
+import dev.akkad.member.peer.codec.PeerMessage.LeaseOrderRequest;
+import dev.akkad.member.peer.codec.PeerMessage.LeaseOrderResponse;
+import dev.akkad.member.runtime.protocol.LeaseCommand.ListByExpiry;
 import java.util.List;
 
 /**

@@ -2,10 +2,10 @@ package dev.akkad.member.lease;
 
 import akka.actor.typed.ActorRef;
 import dev.akkad.machine.request.StandbyState;
-import dev.akkad.member.protocol.LeaseCommand;
-import dev.akkad.member.protocol.LeaseCommand.KeepAlive;
-import dev.akkad.member.protocol.LeaseCommand.ListLeases;
-import dev.akkad.member.protocol.LeaseCommand.TimeToLive;
+import dev.akkad.member.runtime.protocol.LeaseCommand;
+import dev.akkad.member.runtime.protocol.LeaseCommand.KeepAlive;
+import dev.akkad.member.runtime.protocol.LeaseCommand.ListLeases;
+import dev.akkad.member.runtime.protocol.LeaseCommand.TimeToLive;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

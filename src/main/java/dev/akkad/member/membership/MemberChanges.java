@@ -1,19 +1,19 @@
 package dev.akkad.member.membership;
 
 import akka.actor.typed.ActorRef;
-import dev.akkad.heap.HeapPlan;
+import dev.akkad.base.heap.HeapPlan;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.MemberChange;
 import dev.akkad.machine.request.Principal;
 import dev.akkad.machine.request.Privilege;
-import dev.akkad.member.codec.PeerMessage;
-import dev.akkad.member.pair.PairRules;
-import dev.akkad.member.protocol.GuardianCommand;
-import dev.akkad.member.state.MachineState;
-import dev.akkad.member.state.MemberEnvironment;
-import dev.akkad.member.state.PeerHeap;
-import dev.akkad.member.state.PeerState;
+import dev.akkad.member.consensus.pair.PairRules;
+import dev.akkad.member.peer.codec.PeerMessage;
+import dev.akkad.member.runtime.protocol.GuardianCommand;
+import dev.akkad.member.runtime.state.MachineState;
+import dev.akkad.member.runtime.state.MemberEnvironment;
+import dev.akkad.member.runtime.state.PeerHeap;
+import dev.akkad.member.runtime.state.PeerState;
 import dev.akkad.raft.ConfigChange;
 import dev.akkad.raft.Input;
 import dev.akkad.raft.Raft;

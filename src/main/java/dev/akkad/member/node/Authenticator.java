@@ -1,9 +1,9 @@
 package dev.akkad.member.node;
 
-import dev.akkad.auth.Accounts;
-import dev.akkad.auth.User;
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.Machine;
+import dev.akkad.machine.auth.Accounts;
+import dev.akkad.machine.auth.User;
 import dev.akkad.machine.request.AuthRequest;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
@@ -15,7 +15,7 @@ import dev.akkad.member.auth.Identities;
 import dev.akkad.member.auth.Jwt;
 import dev.akkad.member.auth.Passwords;
 import dev.akkad.member.auth.VerifiedPasswords;
-import dev.akkad.member.state.MemberEnvironment;
+import dev.akkad.member.runtime.state.MemberEnvironment;
 import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
 

@@ -1,6 +1,7 @@
 package dev.akkad.member.node;
 
 import dev.akkad.machine.Machine;
+import dev.akkad.machine.mvcc.KeyRange;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.MemberChange;
 import dev.akkad.machine.request.Outcome;
@@ -16,8 +17,7 @@ import dev.akkad.member.WatchListener;
 import dev.akkad.member.WatchStream;
 import dev.akkad.member.auth.Credentials;
 import dev.akkad.member.auth.Identities;
-import dev.akkad.member.protocol.SnapshotStreamHandle;
-import dev.akkad.mvcc.KeyRange;
+import dev.akkad.member.runtime.protocol.SnapshotStreamHandle;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;

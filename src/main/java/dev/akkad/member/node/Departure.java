@@ -2,11 +2,11 @@ package dev.akkad.member.node;
 
 import akka.actor.typed.javadsl.ActorContext;
 import dev.akkad.member.ExitReason;
-import dev.akkad.member.protocol.GuardianCommand;
-import dev.akkad.member.protocol.GuardianCommand.Fatal;
-import dev.akkad.member.state.MachineState;
-import dev.akkad.member.state.MemberEnvironment;
-import dev.akkad.member.state.MutableRaftState;
+import dev.akkad.member.runtime.protocol.GuardianCommand;
+import dev.akkad.member.runtime.protocol.GuardianCommand.Fatal;
+import dev.akkad.member.runtime.state.MachineState;
+import dev.akkad.member.runtime.state.MemberEnvironment;
+import dev.akkad.member.runtime.state.MutableRaftState;
 import java.time.Duration;
 import java.util.Optional;
 

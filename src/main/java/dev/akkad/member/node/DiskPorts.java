@@ -1,7 +1,7 @@
 package dev.akkad.member.node;
 
-import dev.akkad.member.state.DeleteRoom;
-import dev.akkad.member.state.MemberPorts;
+import dev.akkad.member.runtime.state.DeleteRoom;
+import dev.akkad.member.runtime.state.MemberPorts;
 import dev.akkad.store.DataDir;
 import dev.akkad.store.journal.JournalLog;
 import dev.akkad.store.journal.LevelJournal;

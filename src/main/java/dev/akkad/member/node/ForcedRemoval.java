@@ -1,11 +1,11 @@
 package dev.akkad.member.node;
 
-import dev.akkad.lineage.Lineage;
 import dev.akkad.machine.Machine;
-import dev.akkad.member.belonging.ForcingRules;
-import dev.akkad.member.belonging.ForcingRules.Data;
-import dev.akkad.member.belonging.ForcingRules.Leader;
-import dev.akkad.member.state.PeerHistories;
+import dev.akkad.machine.lineage.Lineage;
+import dev.akkad.member.membership.belonging.ForcingRules;
+import dev.akkad.member.membership.belonging.ForcingRules.Data;
+import dev.akkad.member.membership.belonging.ForcingRules.Leader;
+import dev.akkad.member.runtime.state.PeerHistories;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 

@@ -1,21 +1,21 @@
 package dev.akkad.member.node;
 
-import dev.akkad.auth.Accounts;
 import dev.akkad.machine.Machine;
+import dev.akkad.machine.auth.Accounts;
+import dev.akkad.machine.mvcc.KeyRange;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Principal;
+import dev.akkad.machine.wire.GrpcError;
+import dev.akkad.machine.wire.GrpcErrors;
 import dev.akkad.member.WatchStream;
 import dev.akkad.member.auth.Credentials;
 import dev.akkad.member.auth.Identities;
-import dev.akkad.member.state.InFlight;
-import dev.akkad.member.state.StartupGate;
+import dev.akkad.member.runtime.state.InFlight;
+import dev.akkad.member.runtime.state.StartupGate;
 import dev.akkad.member.watch.SessionCommand;
 import dev.akkad.member.watch.WatchPermit;
 import dev.akkad.member.watch.WatchStreamHandle;
-import dev.akkad.mvcc.KeyRange;
-import dev.akkad.wire.GrpcError;
-import dev.akkad.wire.GrpcErrors;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;

@@ -1,24 +1,24 @@
 package dev.akkad.member.node;
 
-import static dev.akkad.member.codec.PeerMessage.RoundTrip.UNTIMED;
+import static dev.akkad.member.peer.codec.PeerMessage.RoundTrip.UNTIMED;
 
 import akka.actor.typed.ActorRef;
-import dev.akkad.lineage.Lineage;
 import dev.akkad.machine.Machine;
+import dev.akkad.machine.lineage.Lineage;
 import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.ExitReason;
-import dev.akkad.member.autopilot.Summonses;
-import dev.akkad.member.belonging.PeerRules;
-import dev.akkad.member.belonging.PeerRules.Admission;
-import dev.akkad.member.belonging.PeerRules.Peer;
-import dev.akkad.member.belonging.PeerRules.Topic;
-import dev.akkad.member.belonging.Self;
-import dev.akkad.member.codec.PeerMessage;
-import dev.akkad.member.meter.Drops.Reason;
-import dev.akkad.member.protocol.GuardianCommand;
-import dev.akkad.member.state.MemberEnvironment;
-import dev.akkad.member.state.PeerHistories;
-import dev.akkad.member.state.PeerState;
+import dev.akkad.member.health.meter.Drops.Reason;
+import dev.akkad.member.membership.autopilot.Summonses;
+import dev.akkad.member.membership.belonging.PeerRules;
+import dev.akkad.member.membership.belonging.PeerRules.Admission;
+import dev.akkad.member.membership.belonging.PeerRules.Peer;
+import dev.akkad.member.membership.belonging.PeerRules.Topic;
+import dev.akkad.member.membership.belonging.Self;
+import dev.akkad.member.peer.codec.PeerMessage;
+import dev.akkad.member.runtime.protocol.GuardianCommand;
+import dev.akkad.member.runtime.state.MemberEnvironment;
+import dev.akkad.member.runtime.state.PeerHistories;
+import dev.akkad.member.runtime.state.PeerState;
 import dev.akkad.raft.Message;
 import dev.akkad.store.RestoreArea;
 import java.util.List;

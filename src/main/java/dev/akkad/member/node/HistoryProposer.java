@@ -1,13 +1,13 @@
 package dev.akkad.member.node;
 
-import dev.akkad.lineage.Lineage;
 import dev.akkad.machine.Machine;
+import dev.akkad.machine.lineage.Lineage;
 import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.machine.request.Request;
-import dev.akkad.member.state.MemberEnvironment;
-import dev.akkad.member.state.PeerState;
-import dev.akkad.member.state.RaftState;
-import dev.akkad.member.state.RaftView;
+import dev.akkad.member.runtime.state.MemberEnvironment;
+import dev.akkad.member.runtime.state.PeerState;
+import dev.akkad.member.runtime.state.RaftState;
+import dev.akkad.member.runtime.state.RaftView;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package dev.akkad.member.node;
 
-import dev.akkad.auth.User;
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.Machine;
+import dev.akkad.machine.auth.User;
 import dev.akkad.machine.request.AuthRequest;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Principal;
@@ -11,7 +11,7 @@ import dev.akkad.machine.request.StandbyRequest;
 import dev.akkad.machine.request.StandbyState;
 import dev.akkad.member.InitialAuthState;
 import dev.akkad.member.Reply;
-import dev.akkad.member.settings.MemberSettings;
+import dev.akkad.member.runtime.settings.MemberSettings;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;

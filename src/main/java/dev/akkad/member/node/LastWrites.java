@@ -1,7 +1,7 @@
 package dev.akkad.member.node;
 
 import dev.akkad.member.ExitReason;
-import dev.akkad.member.state.MachineState;
+import dev.akkad.member.runtime.state.MachineState;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;

@@ -2,9 +2,9 @@ package dev.akkad.member.node;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.request.Protocol;
-import dev.akkad.member.codec.PeerCodec;
-import dev.akkad.member.codec.PeerMessage;
-import dev.akkad.member.meter.Drops.Reason;
+import dev.akkad.member.health.meter.Drops.Reason;
+import dev.akkad.member.peer.codec.PeerCodec;
+import dev.akkad.member.peer.codec.PeerMessage;
 
 /**
  * Refuses the peers whose release is older than {@link Protocol#OLDEST_PEER}. They get no answer, so they count for no

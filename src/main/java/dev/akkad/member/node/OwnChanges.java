@@ -3,11 +3,11 @@ package dev.akkad.member.node;
 import dev.akkad.machine.Applied;
 import dev.akkad.machine.request.MemberChange;
 import dev.akkad.machine.request.Request;
-import dev.akkad.member.autopilot.Autopilot;
-import dev.akkad.member.state.MachineState;
-import dev.akkad.member.state.MemberEnvironment;
-import dev.akkad.member.state.RaftState;
-import dev.akkad.member.system.RequestIds;
+import dev.akkad.member.membership.autopilot.Autopilot;
+import dev.akkad.member.runtime.state.MachineState;
+import dev.akkad.member.runtime.state.MemberEnvironment;
+import dev.akkad.member.runtime.state.RaftState;
+import dev.akkad.member.runtime.system.RequestIds;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 

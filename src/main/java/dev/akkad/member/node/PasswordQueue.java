@@ -1,11 +1,11 @@
 package dev.akkad.member.node;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.heap.Reservation;
+import dev.akkad.base.heap.Reservation;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.member.Reply;
-import dev.akkad.member.time.Clock;
+import dev.akkad.member.runtime.time.Clock;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

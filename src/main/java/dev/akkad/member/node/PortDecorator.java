@@ -1,8 +1,8 @@
 package dev.akkad.member.node;
 
-import dev.akkad.member.remote.PeerTransport;
-import dev.akkad.member.state.MemberPorts;
-import dev.akkad.member.time.Clock;
+import dev.akkad.member.peer.remote.PeerTransport;
+import dev.akkad.member.runtime.state.MemberPorts;
+import dev.akkad.member.runtime.time.Clock;
 import dev.akkad.store.journal.JournalLog;
 
 /**

@@ -1,9 +1,9 @@
 package dev.akkad.member.node;
 
-import dev.akkad.member.codec.MemberReport;
-import dev.akkad.member.state.LogTail;
-import dev.akkad.member.state.MachineState;
-import dev.akkad.member.state.RaftView;
+import dev.akkad.member.peer.codec.MemberReport;
+import dev.akkad.member.runtime.state.LogTail;
+import dev.akkad.member.runtime.state.MachineState;
+import dev.akkad.member.runtime.state.RaftView;
 import dev.akkad.store.records.CheckpointStore;
 import java.util.Map;
 import java.util.NavigableMap;

@@ -1,14 +1,14 @@
 package dev.akkad.member.node;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.member.codec.CodecException;
-import dev.akkad.member.codec.MemberReport;
-import dev.akkad.member.codec.PeerCodec;
-import dev.akkad.member.codec.PeerMessage;
-import dev.akkad.member.meter.Drops.Reason;
-import dev.akkad.member.remote.PeerTransport;
-import dev.akkad.member.state.PeerReports;
-import dev.akkad.member.state.PeerState;
+import dev.akkad.member.health.meter.Drops.Reason;
+import dev.akkad.member.peer.codec.CodecException;
+import dev.akkad.member.peer.codec.MemberReport;
+import dev.akkad.member.peer.codec.PeerCodec;
+import dev.akkad.member.peer.codec.PeerMessage;
+import dev.akkad.member.peer.remote.PeerTransport;
+import dev.akkad.member.runtime.state.PeerReports;
+import dev.akkad.member.runtime.state.PeerState;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

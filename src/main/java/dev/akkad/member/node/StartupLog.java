@@ -1,7 +1,7 @@
 package dev.akkad.member.node;
 
 import dev.akkad.member.Startup;
-import dev.akkad.member.time.Clock;
+import dev.akkad.member.runtime.time.Clock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

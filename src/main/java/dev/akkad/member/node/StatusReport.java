@@ -4,9 +4,9 @@ import dev.akkad.machine.Machine;
 import dev.akkad.member.BriefStatus;
 import dev.akkad.member.MemberStatus;
 import dev.akkad.member.Startup;
-import dev.akkad.member.settings.MemberSettings;
-import dev.akkad.member.state.MachineState;
-import dev.akkad.member.state.RaftView;
+import dev.akkad.member.runtime.settings.MemberSettings;
+import dev.akkad.member.runtime.state.MachineState;
+import dev.akkad.member.runtime.state.RaftView;
 import dev.akkad.store.records.CheckpointStore;
 import java.util.List;
 

@@ -1,9 +1,9 @@
 package dev.akkad.member.node;
 
 import dev.akkad.machine.request.MemberRecord;
-import dev.akkad.member.state.MemberEnvironment;
-import dev.akkad.member.state.PeerHeap;
-import dev.akkad.member.state.PeerState;
+import dev.akkad.member.runtime.state.MemberEnvironment;
+import dev.akkad.member.runtime.state.PeerHeap;
+import dev.akkad.member.runtime.state.PeerState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;

@@ -1,8 +1,8 @@
 package dev.akkad.member.watch;
 
 import dev.akkad.base.Checks;
-import dev.akkad.heap.ReadPins;
-import dev.akkad.heap.WatchMemory;
+import dev.akkad.base.heap.ReadPins;
+import dev.akkad.base.heap.WatchMemory;
 import dev.akkad.member.WatchListener.WatchEvent;
 import dev.akkad.member.watch.HubReply.WatcherEvents;
 import java.util.ArrayList;

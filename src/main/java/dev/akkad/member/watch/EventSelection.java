@@ -1,7 +1,7 @@
 package dev.akkad.member.watch;
 
-import dev.akkad.mvcc.Event;
-import dev.akkad.mvcc.KeyRange;
+import dev.akkad.machine.mvcc.Event;
+import dev.akkad.machine.mvcc.KeyRange;
 
 /**
  * The events that a watcher asked for.

@@ -1,6 +1,6 @@
 package dev.akkad.member.watch;
 
-import dev.akkad.heap.WatchMemory;
+import dev.akkad.base.heap.WatchMemory;
 import dev.akkad.member.WatchListener.WatchEvent;
 import java.util.IdentityHashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.akkad.member.watch;
 
-import dev.akkad.heap.ReadPins;
+import dev.akkad.base.heap.ReadPins;
 import dev.akkad.member.WatchListener;
 import dev.akkad.member.WatchListener.WatchEvent;
 import java.util.List;

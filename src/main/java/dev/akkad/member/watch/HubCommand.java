@@ -1,6 +1,6 @@
 package dev.akkad.member.watch;
 
-import dev.akkad.heap.ReadPins;
+import dev.akkad.base.heap.ReadPins;
 
 /**
  * A session's command to the {@link WatchHub}. The hub's owner passes each to {@link WatchHub#handle}, which ignores

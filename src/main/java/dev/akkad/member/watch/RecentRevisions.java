@@ -1,9 +1,9 @@
 package dev.akkad.member.watch;
 
-import dev.akkad.heap.HeapPlan;
+import dev.akkad.base.heap.HeapPlan;
+import dev.akkad.machine.mvcc.Event;
+import dev.akkad.machine.mvcc.KeyValue;
 import dev.akkad.member.WatchListener.WatchEvent;
-import dev.akkad.mvcc.Event;
-import dev.akkad.mvcc.KeyValue;
 import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package dev.akkad.member.watch;
 
-import dev.akkad.heap.ReadPins;
+import dev.akkad.base.heap.ReadPins;
 import org.jspecify.annotations.Nullable;
 
 /** A synced watcher, as the {@link WatchHub} knows it. */

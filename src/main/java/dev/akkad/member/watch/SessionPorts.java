@@ -1,6 +1,6 @@
 package dev.akkad.member.watch;
 
-import dev.akkad.heap.ReadPins;
+import dev.akkad.base.heap.ReadPins;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.member.WatchListener.WatchResponse;
 
@@ -41,17 +41,17 @@ interface SessionPorts {
     /** Reports a change in the heap that the outbox takes beside its events. */
     default void queued(long bytes) {}
 
-    /** See {@link dev.akkad.heap.WatchMemory.Share#hasRoomToSpare}. */
+    /** See {@link dev.akkad.base.heap.WatchMemory.Share#hasRoomToSpare}. */
     default boolean hasMemoryToSpare() {
         return true;
     }
 
-    /** See {@link dev.akkad.heap.WatchMemory.Share#isFull}. */
+    /** See {@link dev.akkad.base.heap.WatchMemory.Share#isFull}. */
     default boolean isShortOfMemory() {
         return false;
     }
 
-    /** See {@link dev.akkad.heap.WatchMemory.Share#takesLongResponses}. */
+    /** See {@link dev.akkad.base.heap.WatchMemory.Share#takesLongResponses}. */
     default boolean takesLongResponses() {
         return true;
     }

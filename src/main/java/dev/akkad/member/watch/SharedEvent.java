@@ -1,9 +1,9 @@
 package dev.akkad.member.watch;
 
+import dev.akkad.machine.mvcc.Event;
+import dev.akkad.machine.mvcc.KeyValue;
+import dev.akkad.machine.mvcc.KeyValueCodec;
 import dev.akkad.member.WatchListener.WatchEvent;
-import dev.akkad.mvcc.Event;
-import dev.akkad.mvcc.KeyValue;
-import dev.akkad.mvcc.KeyValueCodec;
 import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;

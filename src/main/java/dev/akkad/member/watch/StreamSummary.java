@@ -1,6 +1,6 @@
 package dev.akkad.member.watch;
 
-import dev.akkad.mvcc.KeyRange;
+import dev.akkad.machine.mvcc.KeyRange;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;

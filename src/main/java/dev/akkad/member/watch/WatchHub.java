@@ -1,11 +1,11 @@
 package dev.akkad.member.watch;
 
 import dev.akkad.base.Checks;
-import dev.akkad.heap.HeapPlan;
-import dev.akkad.member.meter.WatchMeters;
-import dev.akkad.mvcc.Event;
-import dev.akkad.mvcc.KeyRange;
-import dev.akkad.mvcc.KeyValue;
+import dev.akkad.base.heap.HeapPlan;
+import dev.akkad.machine.mvcc.Event;
+import dev.akkad.machine.mvcc.KeyRange;
+import dev.akkad.machine.mvcc.KeyValue;
+import dev.akkad.member.health.meter.WatchMeters;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

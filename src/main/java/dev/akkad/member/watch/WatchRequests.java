@@ -1,9 +1,9 @@
 package dev.akkad.member.watch;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.machine.mvcc.KeyRange;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.member.WatchStream;
-import dev.akkad.mvcc.KeyRange;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package dev.akkad.member.watch;
 
-import dev.akkad.heap.ReadPins;
+import dev.akkad.base.heap.ReadPins;
 import dev.akkad.member.WatchStream;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package dev.akkad.member.watch;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.mvcc.Watchers;
+import dev.akkad.machine.mvcc.Watchers;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

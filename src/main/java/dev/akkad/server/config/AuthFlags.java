@@ -1,9 +1,9 @@
 package dev.akkad.server.config;
 
 import dev.akkad.base.Checks;
-import dev.akkad.input.FileText;
-import dev.akkad.input.GoDuration;
-import dev.akkad.input.TypedPaths;
+import dev.akkad.base.input.FileText;
+import dev.akkad.base.input.GoDuration;
+import dev.akkad.base.input.TypedPaths;
 import dev.akkad.member.auth.AuthSettings;
 import dev.akkad.member.auth.Jwt;
 import dev.akkad.server.flags.FlagValues;

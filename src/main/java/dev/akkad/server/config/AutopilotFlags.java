@@ -1,10 +1,10 @@
 package dev.akkad.server.config;
 
 import dev.akkad.base.Checks;
-import dev.akkad.input.FileText;
-import dev.akkad.member.settings.AutopilotSettings;
-import dev.akkad.member.settings.JoinSecret;
-import dev.akkad.member.settings.MemberIds;
+import dev.akkad.base.input.FileText;
+import dev.akkad.member.runtime.settings.AutopilotSettings;
+import dev.akkad.member.runtime.settings.JoinSecret;
+import dev.akkad.member.runtime.settings.MemberIds;
 import dev.akkad.server.flags.EtcdUrl;
 import dev.akkad.server.flags.FlagValues;
 import dev.akkad.server.flags.StartupException;

@@ -1,7 +1,7 @@
 package dev.akkad.server.config;
 
 import dev.akkad.base.Checks;
-import dev.akkad.input.GoDuration;
+import dev.akkad.base.input.GoDuration;
 import dev.akkad.server.flags.FlagValues;
 import dev.akkad.server.flags.YamlText;
 import java.io.IOException;

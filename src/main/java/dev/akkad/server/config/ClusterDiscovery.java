@@ -1,7 +1,7 @@
 package dev.akkad.server.config;
 
-import dev.akkad.input.SrvRecords;
-import dev.akkad.member.settings.MemberIds;
+import dev.akkad.base.input.SrvRecords;
+import dev.akkad.member.runtime.settings.MemberIds;
 import dev.akkad.server.flags.EtcdUrl;
 import dev.akkad.server.flags.FlagValues;
 import dev.akkad.server.flags.StartupException;

@@ -1,6 +1,6 @@
 package dev.akkad.server.config;
 
-import dev.akkad.member.settings.MemberIds;
+import dev.akkad.member.runtime.settings.MemberIds;
 import dev.akkad.server.flags.EtcdUrl;
 import java.util.Collections;
 import java.util.SortedMap;

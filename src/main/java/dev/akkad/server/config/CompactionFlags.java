@@ -1,12 +1,12 @@
 package dev.akkad.server.config;
 
-import static dev.akkad.member.settings.MemberSettings.AutoCompaction.Mode.PERIODIC;
-import static dev.akkad.member.settings.MemberSettings.AutoCompaction.Mode.REVISION;
-import static dev.akkad.member.settings.MemberSettings.AutoCompaction.OFF;
+import static dev.akkad.member.runtime.settings.MemberSettings.AutoCompaction.Mode.PERIODIC;
+import static dev.akkad.member.runtime.settings.MemberSettings.AutoCompaction.Mode.REVISION;
+import static dev.akkad.member.runtime.settings.MemberSettings.AutoCompaction.OFF;
 
-import dev.akkad.input.GoDuration;
-import dev.akkad.input.GoParse;
-import dev.akkad.member.settings.MemberSettings.AutoCompaction;
+import dev.akkad.base.input.GoDuration;
+import dev.akkad.base.input.GoParse;
+import dev.akkad.member.runtime.settings.MemberSettings.AutoCompaction;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;

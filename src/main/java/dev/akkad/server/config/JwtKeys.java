@@ -2,8 +2,8 @@ package dev.akkad.server.config;
 
 import static dev.akkad.base.Checks.require;
 
+import dev.akkad.base.tls.KeyFiles;
 import dev.akkad.member.auth.JwtSigner;
-import dev.akkad.tls.KeyFiles;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.PublicKey;

@@ -1,9 +1,9 @@
 package dev.akkad.server.config;
 
 import dev.akkad.base.SizeLimits;
-import dev.akkad.heap.HeapPlan;
-import dev.akkad.member.settings.MemberSettings;
-import dev.akkad.member.settings.QueueLimits;
+import dev.akkad.base.heap.HeapPlan;
+import dev.akkad.member.runtime.settings.MemberSettings;
+import dev.akkad.member.runtime.settings.QueueLimits;
 import dev.akkad.server.flags.FlagValues;
 import dev.akkad.server.flags.StartupException;
 import java.time.Duration;

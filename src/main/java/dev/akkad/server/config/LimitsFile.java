@@ -4,7 +4,7 @@ import dev.akkad.api.limit.LimitRule;
 import dev.akkad.base.Bytes;
 import dev.akkad.base.Checks;
 import dev.akkad.base.TextFiles;
-import dev.akkad.input.Suggestions;
+import dev.akkad.base.input.Suggestions;
 import dev.akkad.server.flags.FlagValues;
 import dev.akkad.server.flags.YamlText;
 import io.netty.util.NetUtil;

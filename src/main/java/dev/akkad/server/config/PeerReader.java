@@ -1,7 +1,7 @@
 package dev.akkad.server.config;
 
-import dev.akkad.member.remote.AddressCheck;
-import dev.akkad.member.remote.PeerUrls;
+import dev.akkad.member.peer.remote.AddressCheck;
+import dev.akkad.member.peer.remote.PeerUrls;
 import dev.akkad.server.flags.EtcdUrl;
 import dev.akkad.server.flags.FlagValues;
 import dev.akkad.server.flags.Flags;

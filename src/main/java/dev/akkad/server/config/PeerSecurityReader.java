@@ -1,11 +1,11 @@
 package dev.akkad.server.config;
 
-import dev.akkad.member.remote.PeerUrls;
+import dev.akkad.base.tls.Protocols;
+import dev.akkad.base.tls.TlsSettings;
+import dev.akkad.member.peer.remote.PeerUrls;
 import dev.akkad.server.config.SecurityReader.Port;
 import dev.akkad.server.flags.EtcdUrl;
 import dev.akkad.server.flags.FlagValues;
-import dev.akkad.tls.Protocols;
-import dev.akkad.tls.TlsSettings;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

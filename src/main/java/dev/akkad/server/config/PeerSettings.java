@@ -1,6 +1,6 @@
 package dev.akkad.server.config;
 
-import dev.akkad.member.remote.AddressCheck;
+import dev.akkad.member.peer.remote.AddressCheck;
 import dev.akkad.server.flags.EtcdUrl;
 import dev.akkad.server.flags.Flags;
 import dev.akkad.server.flags.StartupException;

@@ -1,7 +1,7 @@
 package dev.akkad.server.config;
 
 import dev.akkad.base.Checks;
-import dev.akkad.member.recovery.RecoverySettings;
+import dev.akkad.member.membership.recovery.RecoverySettings;
 import dev.akkad.server.flags.FlagValues;
 import dev.akkad.server.flags.Flags;
 import java.nio.file.Path;

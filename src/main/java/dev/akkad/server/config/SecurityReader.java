@@ -2,12 +2,12 @@ package dev.akkad.server.config;
 
 import static dev.akkad.base.Checks.require;
 
-import dev.akkad.input.TypedPaths;
+import dev.akkad.base.input.TypedPaths;
+import dev.akkad.base.tls.Protocols;
+import dev.akkad.base.tls.TlsFiles;
+import dev.akkad.base.tls.TlsSettings;
 import dev.akkad.server.flags.EtcdUrl;
 import dev.akkad.server.flags.FlagValues;
-import dev.akkad.tls.Protocols;
-import dev.akkad.tls.TlsFiles;
-import dev.akkad.tls.TlsSettings;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.akkad.server.config;
 
 import dev.akkad.member.auth.AuthSettings;
-import dev.akkad.member.recovery.RecoverySettings;
-import dev.akkad.member.settings.MemberSettings;
+import dev.akkad.member.membership.recovery.RecoverySettings;
+import dev.akkad.member.runtime.settings.MemberSettings;
 import dev.akkad.server.flags.CommandLine;
 import dev.akkad.server.flags.FeatureGate;
 import java.nio.file.Path;

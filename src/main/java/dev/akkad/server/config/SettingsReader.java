@@ -1,10 +1,10 @@
 package dev.akkad.server.config;
 
-import dev.akkad.input.GoText;
-import dev.akkad.input.Secrets;
-import dev.akkad.input.Typed;
-import dev.akkad.input.TypedPaths;
-import dev.akkad.member.settings.MemberSettings;
+import dev.akkad.base.input.GoText;
+import dev.akkad.base.input.Secrets;
+import dev.akkad.base.input.Typed;
+import dev.akkad.base.input.TypedPaths;
+import dev.akkad.member.runtime.settings.MemberSettings;
 import dev.akkad.server.flags.CommandLine;
 import dev.akkad.server.flags.ConfigFile;
 import dev.akkad.server.flags.Environment;

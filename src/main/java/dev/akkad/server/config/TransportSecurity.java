@@ -1,6 +1,6 @@
 package dev.akkad.server.config;
 
-import dev.akkad.tls.TlsSettings;
+import dev.akkad.base.tls.TlsSettings;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

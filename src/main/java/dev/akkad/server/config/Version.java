@@ -1,7 +1,7 @@
 package dev.akkad.server.config;
 
 import dev.akkad.base.EtcdVersion;
-import dev.akkad.member.version.Build;
+import dev.akkad.member.membership.version.Build;
 import java.util.Locale;
 
 /** The versions that programs show. */

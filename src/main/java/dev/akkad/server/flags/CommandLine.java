@@ -1,7 +1,7 @@
 package dev.akkad.server.flags;
 
-import dev.akkad.input.Secrets;
-import dev.akkad.input.Suggestions;
+import dev.akkad.base.input.Secrets;
+import dev.akkad.base.input.Suggestions;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;

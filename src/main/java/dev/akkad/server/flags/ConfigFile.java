@@ -2,10 +2,10 @@ package dev.akkad.server.flags;
 
 import static dev.akkad.server.flags.YamlText.line;
 
-import dev.akkad.input.FileText;
-import dev.akkad.input.GoParse;
-import dev.akkad.input.Secrets;
-import dev.akkad.input.Suggestions;
+import dev.akkad.base.input.FileText;
+import dev.akkad.base.input.GoParse;
+import dev.akkad.base.input.Secrets;
+import dev.akkad.base.input.Suggestions;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;

@@ -1,6 +1,6 @@
 package dev.akkad.server.flags;
 
-import dev.akkad.input.GoText;
+import dev.akkad.base.input.GoText;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,8 +1,8 @@
 package dev.akkad.server.flags;
 
 import dev.akkad.base.Checks;
-import dev.akkad.input.GoDuration;
-import dev.akkad.input.GoParse;
+import dev.akkad.base.input.GoDuration;
+import dev.akkad.base.input.GoParse;
 import java.math.BigInteger;
 import java.util.function.Function;
 

@@ -1,9 +1,9 @@
 package dev.akkad.server.flags;
 
-import dev.akkad.input.GoDuration;
-import dev.akkad.input.GoText;
-import dev.akkad.input.Secrets;
-import dev.akkad.input.TypedPaths;
+import dev.akkad.base.input.GoDuration;
+import dev.akkad.base.input.GoText;
+import dev.akkad.base.input.Secrets;
+import dev.akkad.base.input.TypedPaths;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;

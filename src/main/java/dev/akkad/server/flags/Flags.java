@@ -12,7 +12,7 @@ import static dev.akkad.server.flags.FlagKind.TEXT;
 import static dev.akkad.server.flags.FlagKind.UINT;
 import static dev.akkad.server.flags.FlagKind.URLS;
 
-import dev.akkad.lineage.Lineage;
+import dev.akkad.machine.lineage.Lineage;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

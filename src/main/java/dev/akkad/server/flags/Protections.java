@@ -1,6 +1,6 @@
 package dev.akkad.server.flags;
 
-import dev.akkad.input.Suggestions;
+import dev.akkad.base.input.Suggestions;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.akkad.server.flags;
 
-import dev.akkad.input.TypedPaths;
+import dev.akkad.base.input.TypedPaths;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

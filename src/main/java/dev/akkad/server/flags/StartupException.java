@@ -1,7 +1,7 @@
 package dev.akkad.server.flags;
 
-import dev.akkad.input.FileText;
-import dev.akkad.input.Secrets;
+import dev.akkad.base.input.FileText;
+import dev.akkad.base.input.Secrets;
 import dev.akkad.store.level.DamagedException;
 import java.io.IOException;
 import java.io.Serial;

@@ -1,7 +1,7 @@
 package dev.akkad.server.log;
 
 import dev.akkad.base.JsonStrings;
-import dev.akkad.input.GoText;
+import dev.akkad.base.input.GoText;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;

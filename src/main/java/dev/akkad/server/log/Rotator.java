@@ -1,6 +1,6 @@
 package dev.akkad.server.log;
 
-import dev.akkad.member.system.FreshThread;
+import dev.akkad.member.runtime.system.FreshThread;
 import dev.akkad.server.flags.LogRotation;
 import java.io.IOException;
 import java.io.InputStream;

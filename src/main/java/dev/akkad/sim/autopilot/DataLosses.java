@@ -1,10 +1,10 @@
 package dev.akkad.sim.autopilot;
 
-import dev.akkad.check.Action;
 import dev.akkad.machine.request.Request;
 import dev.akkad.member.ExitReason;
-import dev.akkad.member.settings.AutopilotSettings;
+import dev.akkad.member.runtime.settings.AutopilotSettings;
 import dev.akkad.raft.Membership;
+import dev.akkad.sim.check.Action;
 import dev.akkad.sim.judge.Recovery;
 import dev.akkad.sim.options.DataLoss;
 import dev.akkad.sim.options.Setting;

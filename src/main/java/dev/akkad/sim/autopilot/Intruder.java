@@ -1,6 +1,6 @@
 package dev.akkad.sim.autopilot;
 
-import dev.akkad.member.join.Pilot;
+import dev.akkad.member.membership.join.Pilot;
 import dev.akkad.sim.world.MemberPilot;
 import dev.akkad.sim.world.PilotHost;
 import dev.akkad.sim.world.Volume;

@@ -1,10 +1,9 @@
 package dev.akkad.sim.cutover;
 
 import dev.akkad.base.EnumNames;
-import dev.akkad.check.Prose;
-import dev.akkad.lease.Lease;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.kv.ReadBudget;
+import dev.akkad.machine.lease.Lease;
 import dev.akkad.machine.request.AuthRequest;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Principal;
@@ -14,6 +13,7 @@ import dev.akkad.machine.request.StandbyRequest;
 import dev.akkad.machine.request.StandbyState;
 import dev.akkad.machine.request.StandbyState.Mode;
 import dev.akkad.member.MemberAccess;
+import dev.akkad.sim.check.Prose;
 import dev.akkad.sim.judge.Judge;
 import dev.akkad.sim.options.Setting;
 import dev.akkad.sim.script.Stage;

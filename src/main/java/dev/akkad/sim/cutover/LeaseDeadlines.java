@@ -1,6 +1,6 @@
 package dev.akkad.sim.cutover;
 
-import dev.akkad.lease.Lease;
+import dev.akkad.machine.lease.Lease;
 import dev.akkad.sim.options.Setting;
 import dev.akkad.sim.report.Findings;
 import dev.akkad.sim.world.World;

@@ -1,12 +1,12 @@
 package dev.akkad.sim.cutover;
 
-import dev.akkad.cutover.Party;
-import dev.akkad.lineage.Lineage;
+import dev.akkad.machine.lineage.Lineage;
+import dev.akkad.machine.mvcc.Keyspace;
 import dev.akkad.machine.request.Response.AlarmMember;
 import dev.akkad.machine.request.Response.Standby;
 import dev.akkad.machine.request.StandbyState;
 import dev.akkad.machine.request.StandbyState.Mode;
-import dev.akkad.mvcc.Keyspace;
+import dev.akkad.tools.cutover.Party;
 import java.util.ArrayList;
 import java.util.List;
 

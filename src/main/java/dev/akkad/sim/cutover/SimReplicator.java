@@ -1,6 +1,6 @@
 package dev.akkad.sim.cutover;
 
-import dev.akkad.auth.Accounts;
+import dev.akkad.machine.auth.Accounts;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.StandbyRequest;

@@ -1,7 +1,6 @@
 package dev.akkad.sim.cutover;
 
-import dev.akkad.cutover.Party;
-import dev.akkad.lineage.Lineage;
+import dev.akkad.machine.lineage.Lineage;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
@@ -12,6 +11,7 @@ import dev.akkad.machine.request.StandbyState.Mode;
 import dev.akkad.sim.script.Stage;
 import dev.akkad.sim.workload.Question;
 import dev.akkad.sim.world.SimMember;
+import dev.akkad.tools.cutover.Party;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.akkad.sim.cutover;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.base.EnumNames;
-import dev.akkad.lease.Lease;
 import dev.akkad.machine.Machine;
+import dev.akkad.machine.lease.Lease;
 import dev.akkad.machine.request.AuthRequest;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;

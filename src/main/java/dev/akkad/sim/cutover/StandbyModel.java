@@ -5,9 +5,9 @@ import dev.akkad.machine.request.Principal;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.StandbyRequest;
 import dev.akkad.machine.request.StandbyState.Mode;
+import dev.akkad.machine.wire.EntryCodec;
 import dev.akkad.raft.Entry;
 import dev.akkad.sim.world.World;
-import dev.akkad.wire.EntryCodec;
 
 /**
  * The standby state that the committed log implies, computed without the members' code. While the cluster serves, its

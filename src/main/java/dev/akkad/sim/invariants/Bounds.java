@@ -1,13 +1,13 @@
 package dev.akkad.sim.invariants;
 
 import dev.akkad.base.SizeLimits;
-import dev.akkad.heap.HeapPlan;
+import dev.akkad.base.heap.HeapPlan;
 import dev.akkad.member.WatchListener.WatchEvent;
 import dev.akkad.member.WatchListener.WatchResponse;
-import dev.akkad.member.meter.WatchMeters;
+import dev.akkad.member.health.meter.WatchMeters;
 import dev.akkad.member.node.HostedMember;
-import dev.akkad.member.settings.MemberSettings;
-import dev.akkad.member.settings.QueueLimits;
+import dev.akkad.member.runtime.settings.MemberSettings;
+import dev.akkad.member.runtime.settings.QueueLimits;
 import dev.akkad.raft.Message;
 import dev.akkad.raft.Message.AppendRequest;
 import dev.akkad.raft.RaftEvent;

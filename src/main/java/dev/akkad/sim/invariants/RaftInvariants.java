@@ -1,9 +1,8 @@
 package dev.akkad.sim.invariants;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.check.Prose;
-import dev.akkad.member.codec.CodecException;
-import dev.akkad.member.codec.EventCodec;
+import dev.akkad.member.peer.codec.CodecException;
+import dev.akkad.member.peer.codec.EventCodec;
 import dev.akkad.raft.ConfigChange;
 import dev.akkad.raft.Entry;
 import dev.akkad.raft.Membership;
@@ -11,6 +10,7 @@ import dev.akkad.raft.Message;
 import dev.akkad.raft.RaftEvent;
 import dev.akkad.raft.RaftLog;
 import dev.akkad.raft.WitnessState;
+import dev.akkad.sim.check.Prose;
 import dev.akkad.sim.report.Findings;
 import dev.akkad.sim.report.Tally;
 import dev.akkad.store.journal.JournalLog;

@@ -1,11 +1,11 @@
 package dev.akkad.sim.invariants;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.check.Action;
-import dev.akkad.check.Commit;
-import dev.akkad.mvcc.KeyValue;
-import dev.akkad.mvcc.KeyValueCodec;
-import dev.akkad.mvcc.Revision;
+import dev.akkad.machine.mvcc.KeyValue;
+import dev.akkad.machine.mvcc.KeyValueCodec;
+import dev.akkad.machine.mvcc.Revision;
+import dev.akkad.sim.check.Action;
+import dev.akkad.sim.check.Commit;
 import dev.akkad.sim.report.Findings;
 import java.util.ArrayList;
 import java.util.List;

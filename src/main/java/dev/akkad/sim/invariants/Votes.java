@@ -1,6 +1,6 @@
 package dev.akkad.sim.invariants;
 
-import dev.akkad.check.Prose;
+import dev.akkad.sim.check.Prose;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;

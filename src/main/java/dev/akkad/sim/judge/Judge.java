@@ -1,14 +1,14 @@
 package dev.akkad.sim.judge;
 
-import dev.akkad.check.Action;
-import dev.akkad.check.Commit;
-import dev.akkad.check.LinearizabilityCheck;
-import dev.akkad.check.Op;
-import dev.akkad.check.RevisionCheck;
-import dev.akkad.check.Violation;
-import dev.akkad.check.WatchCheck;
-import dev.akkad.check.WatchRecord;
-import dev.akkad.check.Window;
+import dev.akkad.sim.check.Action;
+import dev.akkad.sim.check.Commit;
+import dev.akkad.sim.check.LinearizabilityCheck;
+import dev.akkad.sim.check.Op;
+import dev.akkad.sim.check.RevisionCheck;
+import dev.akkad.sim.check.Violation;
+import dev.akkad.sim.check.WatchCheck;
+import dev.akkad.sim.check.WatchRecord;
+import dev.akkad.sim.check.Window;
 import dev.akkad.sim.report.Findings;
 import dev.akkad.sim.world.SimMember;
 import dev.akkad.sim.world.SimWatcher;

@@ -1,10 +1,10 @@
 package dev.akkad.sim.judge;
 
-import dev.akkad.check.Prose;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Response;
 import dev.akkad.member.MemberStatus;
 import dev.akkad.raft.Membership;
+import dev.akkad.sim.check.Prose;
 import dev.akkad.sim.options.Fault;
 import dev.akkad.sim.options.Setting;
 import dev.akkad.sim.report.Findings;

@@ -1,7 +1,7 @@
 package dev.akkad.sim.lineage;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.lineage.Lineage;
+import dev.akkad.machine.lineage.Lineage;
 import dev.akkad.machine.request.MemberChange;
 import dev.akkad.machine.request.Response;
 import dev.akkad.machine.request.StandbyRequest;

@@ -1,19 +1,19 @@
 package dev.akkad.sim.lineage;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.check.Prose;
-import dev.akkad.lineage.Lineage;
+import dev.akkad.machine.lineage.Lineage;
+import dev.akkad.machine.mvcc.KeyRange;
 import dev.akkad.machine.request.MemberChange;
 import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
-import dev.akkad.member.join.Pilot;
-import dev.akkad.member.recovery.Notes;
-import dev.akkad.member.settings.AutopilotSettings;
-import dev.akkad.member.settings.JoinSecret;
-import dev.akkad.member.settings.MemberIds;
-import dev.akkad.mvcc.KeyRange;
+import dev.akkad.member.membership.join.Pilot;
+import dev.akkad.member.membership.recovery.Notes;
+import dev.akkad.member.runtime.settings.AutopilotSettings;
+import dev.akkad.member.runtime.settings.JoinSecret;
+import dev.akkad.member.runtime.settings.MemberIds;
+import dev.akkad.sim.check.Prose;
 import dev.akkad.sim.loop.Loop;
 import dev.akkad.sim.script.Stage;
 import dev.akkad.sim.workload.Question;

@@ -1,6 +1,6 @@
 package dev.akkad.sim.loop;
 
-import dev.akkad.member.time.Clock;
+import dev.akkad.member.runtime.time.Clock;
 import java.util.concurrent.TimeUnit;
 
 /** A machine's monotonic clock, with drift, and its settable wall clock. It outlives the machine's processes. */

@@ -6,7 +6,7 @@ import akka.actor.typed.Behavior;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
-import dev.akkad.member.system.HiddenResources;
+import dev.akkad.member.runtime.system.HiddenResources;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.akkad.sim.network;
 
-import dev.akkad.member.remote.PeerTransport.Lane;
+import dev.akkad.member.peer.remote.PeerTransport.Lane;
 import dev.akkad.sim.loop.Host;
 import dev.akkad.sim.loop.Loop;
 import java.util.ArrayDeque;

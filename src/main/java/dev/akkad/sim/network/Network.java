@@ -1,12 +1,12 @@
 package dev.akkad.sim.network;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.member.codec.CodecException;
-import dev.akkad.member.codec.PeerCodec;
-import dev.akkad.member.codec.PeerMessage;
-import dev.akkad.member.link.Connection;
-import dev.akkad.member.link.PeerLinks;
-import dev.akkad.member.remote.PeerTransport;
+import dev.akkad.member.peer.codec.CodecException;
+import dev.akkad.member.peer.codec.PeerCodec;
+import dev.akkad.member.peer.codec.PeerMessage;
+import dev.akkad.member.peer.link.Connection;
+import dev.akkad.member.peer.link.PeerLinks;
+import dev.akkad.member.peer.remote.PeerTransport;
 import dev.akkad.raft.Message;
 import dev.akkad.sim.loop.Host;
 import dev.akkad.sim.loop.Loop;

@@ -1,10 +1,10 @@
 package dev.akkad.sim.network;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.member.codec.CodecException;
-import dev.akkad.member.codec.PeerCodec;
-import dev.akkad.member.codec.PeerMessage.SnapshotChunk;
-import dev.akkad.member.remote.PeerTransport.Lane;
+import dev.akkad.member.peer.codec.CodecException;
+import dev.akkad.member.peer.codec.PeerCodec;
+import dev.akkad.member.peer.codec.PeerMessage.SnapshotChunk;
+import dev.akkad.member.peer.remote.PeerTransport.Lane;
 import dev.akkad.sim.report.Findings;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package dev.akkad.sim.pair;
 
-import dev.akkad.member.verdict.PairStatus;
+import dev.akkad.member.health.verdict.PairStatus;
 import dev.akkad.sim.world.SimMember;
 
 /** Both members want the same pairing, or a claim is interrupted. */

@@ -1,8 +1,8 @@
 package dev.akkad.sim.pair;
 
 import dev.akkad.machine.request.Outcome;
-import dev.akkad.member.codec.PeerMessage;
-import dev.akkad.member.verdict.PairStatus;
+import dev.akkad.member.health.verdict.PairStatus;
+import dev.akkad.member.peer.codec.PeerMessage;
 import dev.akkad.sim.world.LocalReader;
 import dev.akkad.sim.world.SimMember;
 import dev.akkad.store.memory.Disk;

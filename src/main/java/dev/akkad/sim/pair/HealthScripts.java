@@ -1,6 +1,6 @@
 package dev.akkad.sim.pair;
 
-import dev.akkad.member.verdict.PairStatus;
+import dev.akkad.member.health.verdict.PairStatus;
 import dev.akkad.sim.world.SimMember;
 import dev.akkad.store.memory.Disk;
 import java.time.Duration;

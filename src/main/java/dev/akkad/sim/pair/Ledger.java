@@ -1,11 +1,11 @@
 package dev.akkad.sim.pair;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.check.Prose;
+import dev.akkad.machine.mvcc.KeyRange;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
-import dev.akkad.mvcc.KeyRange;
+import dev.akkad.sim.check.Prose;
 import dev.akkad.sim.options.Setting;
 import dev.akkad.sim.report.Findings;
 import dev.akkad.sim.script.Stage;

@@ -1,10 +1,10 @@
 package dev.akkad.sim.pair;
 
-import dev.akkad.lineage.Lineage;
+import dev.akkad.machine.lineage.Lineage;
 import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.machine.request.Request;
 import dev.akkad.member.ExitReason;
-import dev.akkad.member.recovery.Notes;
+import dev.akkad.member.membership.recovery.Notes;
 import dev.akkad.sim.script.Stage;
 import dev.akkad.sim.world.RestoredDisks;
 import dev.akkad.sim.world.SimMember;

@@ -1,7 +1,7 @@
 package dev.akkad.sim.pair;
 
-import dev.akkad.member.meter.Elections;
-import dev.akkad.member.verdict.PairStatus;
+import dev.akkad.member.health.meter.Elections;
+import dev.akkad.member.health.verdict.PairStatus;
 import dev.akkad.sim.options.Setting;
 import dev.akkad.sim.report.Findings;
 import dev.akkad.sim.world.InjectedDiskFaults;

@@ -1,8 +1,8 @@
 package dev.akkad.sim.pair;
 
 import dev.akkad.machine.request.MemberRecord;
-import dev.akkad.member.recovery.Lookout;
-import dev.akkad.member.recovery.Sighting;
+import dev.akkad.member.membership.recovery.Lookout;
+import dev.akkad.member.membership.recovery.Sighting;
 import dev.akkad.sim.loop.Host;
 import dev.akkad.sim.network.Network;
 import dev.akkad.sim.world.SimMember;

@@ -1,6 +1,6 @@
 package dev.akkad.sim.pair;
 
-import dev.akkad.member.witness.WitnessStore;
+import dev.akkad.member.consensus.witness.WitnessStore;
 import dev.akkad.sim.loop.Host;
 import dev.akkad.sim.world.SimMember;
 import dev.akkad.sim.world.World;

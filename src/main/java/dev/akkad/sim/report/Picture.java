@@ -27,7 +27,7 @@ import java.util.zip.GZIPOutputStream;
  * in base64, so nothing that a user has written is ever parsed as HTML.
  */
 public final class Picture {
-    private static final String CONSOLE = "/dev/akkad/page/";
+    private static final String CONSOLE = "/dev/akkad/api/console/";
     private static final String LIBRARY = "/META-INF/resources/_static/htm/3.1.1/preact/standalone.module.js";
     private static final Pattern IMPORT = Pattern.compile("from '\\./([a-z-]+\\.js)';");
     private static final String HEAD = """

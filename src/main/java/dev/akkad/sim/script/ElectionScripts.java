@@ -2,7 +2,7 @@ package dev.akkad.sim.script;
 
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
-import dev.akkad.member.supervision.ActorKind;
+import dev.akkad.member.runtime.supervision.ActorKind;
 import dev.akkad.sim.options.Setting;
 import dev.akkad.sim.workload.Question;
 import dev.akkad.sim.world.SimMember;

@@ -1,6 +1,6 @@
 package dev.akkad.sim.script;
 
-import dev.akkad.member.remote.PeerTransport.Lane;
+import dev.akkad.member.peer.remote.PeerTransport.Lane;
 import dev.akkad.sim.network.Network;
 import dev.akkad.sim.options.Setting;
 import dev.akkad.sim.world.SimMember;

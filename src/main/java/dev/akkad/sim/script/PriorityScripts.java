@@ -1,6 +1,6 @@
 package dev.akkad.sim.script;
 
-import dev.akkad.member.settings.AutopilotSettings;
+import dev.akkad.member.runtime.settings.AutopilotSettings;
 import dev.akkad.sim.world.SimMember;
 import java.time.Duration;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.akkad.sim.script;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.machine.mvcc.KeyRange;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
-import dev.akkad.member.settings.AutopilotSettings;
-import dev.akkad.mvcc.KeyRange;
+import dev.akkad.member.runtime.settings.AutopilotSettings;
 import dev.akkad.sim.workload.Question;
 import dev.akkad.sim.world.SimMember;
 import dev.akkad.store.memory.DiskFaults.File;

@@ -1,21 +1,21 @@
 package dev.akkad.sim.script;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.machine.mvcc.KeyRange;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.MemberChange;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
+import dev.akkad.machine.wire.pb.etcdserverpb.WatchResponse;
 import dev.akkad.member.WatchListener;
 import dev.akkad.member.WatchStream;
-import dev.akkad.member.settings.AutopilotSettings;
-import dev.akkad.mvcc.KeyRange;
+import dev.akkad.member.runtime.settings.AutopilotSettings;
 import dev.akkad.sim.report.Findings;
 import dev.akkad.sim.workload.Question;
 import dev.akkad.sim.world.CallText;
 import dev.akkad.sim.world.SimMember;
 import dev.akkad.sim.world.World;
-import dev.akkad.wire.pb.etcdserverpb.WatchResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

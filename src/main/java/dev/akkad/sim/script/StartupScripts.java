@@ -1,10 +1,10 @@
 package dev.akkad.sim.script;
 
-import dev.akkad.check.Prose;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.MemberChange;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
+import dev.akkad.sim.check.Prose;
 import dev.akkad.sim.workload.Question;
 import dev.akkad.sim.world.Administrator;
 import dev.akkad.sim.world.CallText;

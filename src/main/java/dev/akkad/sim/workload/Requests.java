@@ -1,12 +1,12 @@
 package dev.akkad.sim.workload;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.check.Action;
-import dev.akkad.check.Result;
+import dev.akkad.machine.mvcc.KeyRange;
+import dev.akkad.machine.mvcc.KeyValue;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
-import dev.akkad.mvcc.KeyRange;
-import dev.akkad.mvcc.KeyValue;
+import dev.akkad.sim.check.Action;
+import dev.akkad.sim.check.Result;
 import dev.akkad.sim.invariants.Bounds;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,7 +1,7 @@
 package dev.akkad.sim.workload;
 
-import dev.akkad.check.Action;
-import dev.akkad.check.Result;
+import dev.akkad.sim.check.Action;
+import dev.akkad.sim.check.Result;
 import dev.akkad.sim.options.Options;
 import dev.akkad.sim.options.Setting;
 import java.util.List;

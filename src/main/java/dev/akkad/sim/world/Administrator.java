@@ -1,12 +1,12 @@
 package dev.akkad.sim.world;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.check.Action;
 import dev.akkad.machine.request.AuthRequest;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
 import dev.akkad.member.auth.Credentials;
+import dev.akkad.sim.check.Action;
 import dev.akkad.sim.options.Setting;
 import dev.akkad.sim.report.Findings;
 import dev.akkad.sim.workload.Question;

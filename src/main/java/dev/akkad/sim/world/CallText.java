@@ -1,8 +1,8 @@
 package dev.akkad.sim.world;
 
-import dev.akkad.check.Prose;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Response;
+import dev.akkad.sim.check.Prose;
 import dev.akkad.sim.workload.Question;
 
 /** A call and its outcome in a few words, for the trace and for findings. */

@@ -1,11 +1,11 @@
 package dev.akkad.sim.world;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.check.Action;
+import dev.akkad.machine.mvcc.KeyValue;
+import dev.akkad.machine.mvcc.KeyValueCodec;
+import dev.akkad.machine.mvcc.Revision;
 import dev.akkad.member.ExitReason;
-import dev.akkad.mvcc.KeyValue;
-import dev.akkad.mvcc.KeyValueCodec;
-import dev.akkad.mvcc.Revision;
+import dev.akkad.sim.check.Action;
 import dev.akkad.sim.workload.Question;
 import dev.akkad.sim.workload.Requests;
 import dev.akkad.store.memory.Disk;

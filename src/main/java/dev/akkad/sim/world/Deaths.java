@@ -1,6 +1,6 @@
 package dev.akkad.sim.world;
 
-import dev.akkad.member.protocol.RaftCommand;
+import dev.akkad.member.runtime.protocol.RaftCommand;
 import dev.akkad.sim.report.Coverage;
 import dev.akkad.sim.report.Findings;
 import java.util.ArrayDeque;

@@ -1,6 +1,6 @@
 package dev.akkad.sim.world;
 
-import dev.akkad.check.Prose;
+import dev.akkad.sim.check.Prose;
 import dev.akkad.sim.options.Setting;
 import dev.akkad.sim.report.Findings;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.akkad.sim.world;
 
-import dev.akkad.member.belonging.JoinAnswer;
-import dev.akkad.member.belonging.JoinRequest;
-import dev.akkad.member.join.JoinTransport;
+import dev.akkad.member.membership.belonging.JoinAnswer;
+import dev.akkad.member.membership.belonging.JoinRequest;
+import dev.akkad.member.membership.join.JoinTransport;
 import dev.akkad.sim.loop.Host;
 import dev.akkad.sim.network.Network;
 import dev.akkad.sim.options.Setting;

@@ -1,12 +1,12 @@
 package dev.akkad.sim.world;
 
-import dev.akkad.check.Action;
-import dev.akkad.check.Commit;
-import dev.akkad.check.Op;
-import dev.akkad.check.Prose;
-import dev.akkad.check.Result;
-import dev.akkad.mvcc.KeyValue;
-import dev.akkad.mvcc.Revision;
+import dev.akkad.machine.mvcc.KeyValue;
+import dev.akkad.machine.mvcc.Revision;
+import dev.akkad.sim.check.Action;
+import dev.akkad.sim.check.Commit;
+import dev.akkad.sim.check.Op;
+import dev.akkad.sim.check.Prose;
+import dev.akkad.sim.check.Result;
 import dev.akkad.sim.invariants.RevisionHistory;
 import dev.akkad.sim.options.Setting;
 import dev.akkad.sim.report.Findings;

@@ -1,12 +1,12 @@
 package dev.akkad.sim.world;
 
-import dev.akkad.check.Action;
-import dev.akkad.check.History;
+import dev.akkad.machine.mvcc.KeyValue;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
-import dev.akkad.mvcc.KeyValue;
+import dev.akkad.sim.check.Action;
+import dev.akkad.sim.check.History;
 import dev.akkad.sim.workload.Question;
 import dev.akkad.sim.workload.Requests;
 import java.util.SplittableRandom;

@@ -1,8 +1,8 @@
 package dev.akkad.sim.world;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.check.Commit;
-import dev.akkad.mvcc.KeyValue;
+import dev.akkad.machine.mvcc.KeyValue;
+import dev.akkad.sim.check.Commit;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Function;

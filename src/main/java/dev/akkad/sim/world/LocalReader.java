@@ -1,9 +1,9 @@
 package dev.akkad.sim.world;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.machine.mvcc.KeyRange;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
-import dev.akkad.mvcc.KeyRange;
 import dev.akkad.sim.report.Findings;
 import dev.akkad.sim.workload.Question;
 import java.util.SplittableRandom;

@@ -2,9 +2,9 @@ package dev.akkad.sim.world;
 
 import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.ExitReason;
-import dev.akkad.member.join.JoinHandler;
-import dev.akkad.member.join.Pilot;
-import dev.akkad.member.settings.JoinSecret;
+import dev.akkad.member.membership.join.JoinHandler;
+import dev.akkad.member.membership.join.Pilot;
+import dev.akkad.member.runtime.settings.JoinSecret;
 import dev.akkad.sim.loop.Host;
 import dev.akkad.store.directory.Identity;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.akkad.sim.world;
 
 import dev.akkad.machine.request.MemberChange;
-import dev.akkad.member.supervision.ActorKind;
+import dev.akkad.member.runtime.supervision.ActorKind;
 import dev.akkad.raft.Membership;
 import dev.akkad.sim.loop.Host;
 import dev.akkad.sim.network.Network;

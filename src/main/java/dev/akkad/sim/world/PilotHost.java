@@ -1,13 +1,13 @@
 package dev.akkad.sim.world;
 
-import dev.akkad.member.belonging.JoinAnswer;
-import dev.akkad.member.belonging.JoinRequest;
-import dev.akkad.member.join.JoinFiles;
-import dev.akkad.member.join.JoinHandler;
-import dev.akkad.member.join.JoinTransport;
-import dev.akkad.member.join.Pilot;
-import dev.akkad.member.settings.AutopilotSettings;
-import dev.akkad.member.settings.JoinSecret;
+import dev.akkad.member.membership.belonging.JoinAnswer;
+import dev.akkad.member.membership.belonging.JoinRequest;
+import dev.akkad.member.membership.join.JoinFiles;
+import dev.akkad.member.membership.join.JoinHandler;
+import dev.akkad.member.membership.join.JoinTransport;
+import dev.akkad.member.membership.join.Pilot;
+import dev.akkad.member.runtime.settings.AutopilotSettings;
+import dev.akkad.member.runtime.settings.JoinSecret;
 import dev.akkad.sim.loop.Host;
 import dev.akkad.sim.loop.SimClock;
 import dev.akkad.sim.report.Findings;

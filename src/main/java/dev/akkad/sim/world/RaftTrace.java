@@ -2,10 +2,10 @@ package dev.akkad.sim.world;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.member.MemberStatus;
-import dev.akkad.member.codec.RaftLabel;
-import dev.akkad.member.meter.RaftMeters;
+import dev.akkad.member.health.meter.RaftMeters;
 import dev.akkad.member.node.HostedMember;
-import dev.akkad.member.state.LogTail;
+import dev.akkad.member.peer.codec.RaftLabel;
+import dev.akkad.member.runtime.state.LogTail;
 import dev.akkad.raft.RaftLog;
 import dev.akkad.sim.network.Network;
 import dev.akkad.sim.options.Setting;

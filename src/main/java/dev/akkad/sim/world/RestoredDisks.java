@@ -1,14 +1,14 @@
 package dev.akkad.sim.world;
 
-import dev.akkad.lineage.Lineage;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.MachineSettings;
+import dev.akkad.machine.lineage.Lineage;
 import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.storage.LineageRecords;
 import dev.akkad.machine.storage.MachineStore;
-import dev.akkad.member.codec.EventCodec;
-import dev.akkad.member.recovery.Notes;
+import dev.akkad.member.membership.recovery.Notes;
+import dev.akkad.member.peer.codec.EventCodec;
 import dev.akkad.raft.HardState;
 import dev.akkad.raft.Membership;
 import dev.akkad.raft.RaftEvent;

@@ -1,11 +1,11 @@
 package dev.akkad.sim.world;
 
 import dev.akkad.base.EnumNames;
-import dev.akkad.check.Action;
-import dev.akkad.check.History;
-import dev.akkad.check.Prose;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
+import dev.akkad.sim.check.Action;
+import dev.akkad.sim.check.History;
+import dev.akkad.sim.check.Prose;
 import dev.akkad.sim.workload.Question;
 import dev.akkad.sim.workload.Requests;
 import java.util.LinkedHashSet;

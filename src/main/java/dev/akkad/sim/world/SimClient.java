@@ -1,11 +1,11 @@
 package dev.akkad.sim.world;
 
-import dev.akkad.check.Action;
-import dev.akkad.check.History;
-import dev.akkad.check.Result;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
+import dev.akkad.sim.check.Action;
+import dev.akkad.sim.check.History;
+import dev.akkad.sim.check.Result;
 import dev.akkad.sim.options.Setting;
 import dev.akkad.sim.workload.Question;
 import dev.akkad.sim.workload.Requests;

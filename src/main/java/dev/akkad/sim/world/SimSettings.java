@@ -2,8 +2,8 @@ package dev.akkad.sim.world;
 
 import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.auth.AuthSettings;
-import dev.akkad.member.settings.AutopilotSettings;
-import dev.akkad.member.settings.MemberSettings;
+import dev.akkad.member.runtime.settings.AutopilotSettings;
+import dev.akkad.member.runtime.settings.MemberSettings;
 import dev.akkad.sim.options.DataLoss;
 import dev.akkad.sim.options.Options;
 import dev.akkad.sim.options.Setting;

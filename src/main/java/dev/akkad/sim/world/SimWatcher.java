@@ -1,13 +1,13 @@
 package dev.akkad.sim.world;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.check.WatchRecord;
+import dev.akkad.machine.mvcc.Event;
+import dev.akkad.machine.mvcc.KeyRange;
+import dev.akkad.machine.mvcc.KeyValue;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.member.WatchListener;
 import dev.akkad.member.WatchStream;
-import dev.akkad.mvcc.Event;
-import dev.akkad.mvcc.KeyRange;
-import dev.akkad.mvcc.KeyValue;
+import dev.akkad.sim.check.WatchRecord;
 import dev.akkad.sim.loop.Host;
 import dev.akkad.sim.options.Setting;
 import dev.akkad.sim.report.Findings;

@@ -1,6 +1,6 @@
 package dev.akkad.sim.world;
 
-import dev.akkad.member.supervision.ActorKiller;
+import dev.akkad.member.runtime.supervision.ActorKiller;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;

@@ -1,10 +1,10 @@
 package dev.akkad.sim.world;
 
-import dev.akkad.check.History;
-import dev.akkad.check.Op;
+import dev.akkad.machine.mvcc.KeyValue;
 import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.MemberStatus;
-import dev.akkad.mvcc.KeyValue;
+import dev.akkad.sim.check.History;
+import dev.akkad.sim.check.Op;
 import dev.akkad.sim.invariants.Bounds;
 import dev.akkad.sim.invariants.RaftInvariants;
 import dev.akkad.sim.invariants.RevisionHistory;

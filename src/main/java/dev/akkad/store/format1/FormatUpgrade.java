@@ -3,7 +3,7 @@ package dev.akkad.store.format1;
 import static dev.akkad.store.level.Tenancy.own;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.mvcc.KeyValueCodec;
+import dev.akkad.machine.mvcc.KeyValueCodec;
 import dev.akkad.store.directory.DataDirLayout;
 import dev.akkad.store.directory.DirectoryLock;
 import dev.akkad.store.directory.IdentityFile;

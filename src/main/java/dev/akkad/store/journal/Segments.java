@@ -1,6 +1,6 @@
 package dev.akkad.store.journal;
 
-import dev.akkad.heap.HeapPlan;
+import dev.akkad.base.heap.HeapPlan;
 import dev.akkad.store.journal.Segment.Span;
 import dev.akkad.store.level.Directories;
 import dev.akkad.store.level.LevelSettings;

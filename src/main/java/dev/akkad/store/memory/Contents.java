@@ -1,8 +1,8 @@
 package dev.akkad.store.memory;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.machine.mvcc.Revision;
 import dev.akkad.machine.storage.MachineStore.Bucket;
-import dev.akkad.mvcc.Revision;
 import dev.akkad.store.level.Checksums;
 import dev.akkad.store.records.Buckets;
 import dev.akkad.store.records.CheckpointStore;

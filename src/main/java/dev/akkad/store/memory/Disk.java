@@ -1,10 +1,10 @@
 package dev.akkad.store.memory;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.lineage.Lineage;
+import dev.akkad.machine.lineage.Lineage;
+import dev.akkad.machine.mvcc.Revision;
 import dev.akkad.machine.storage.LineageRecords;
 import dev.akkad.machine.storage.MachineStore;
-import dev.akkad.mvcc.Revision;
 import dev.akkad.store.journal.JournalDamagedException;
 import dev.akkad.store.journal.JournalLog;
 import dev.akkad.store.table.Row;

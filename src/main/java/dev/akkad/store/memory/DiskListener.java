@@ -1,7 +1,7 @@
 package dev.akkad.store.memory;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.mvcc.Revision;
+import dev.akkad.machine.mvcc.Revision;
 import dev.akkad.store.journal.JournalLog;
 import java.util.List;
 

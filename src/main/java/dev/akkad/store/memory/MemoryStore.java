@@ -3,7 +3,7 @@ package dev.akkad.store.memory;
 import static dev.akkad.base.Checks.check;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.mvcc.Revision;
+import dev.akkad.machine.mvcc.Revision;
 import dev.akkad.store.records.CheckpointStore;
 import dev.akkad.store.records.LogOverflow;
 import dev.akkad.store.table.Row;

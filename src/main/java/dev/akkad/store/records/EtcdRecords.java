@@ -2,10 +2,10 @@ package dev.akkad.store.records;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.base.EtcdVersion;
+import dev.akkad.machine.mvcc.RevisionCodec;
 import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.machine.storage.MachineStore.Bucket;
 import dev.akkad.machine.storage.MetaRecords;
-import dev.akkad.mvcc.RevisionCodec;
 import dev.akkad.store.bolt.BoltLayout;
 import dev.akkad.store.bolt.BoltWriter;
 import java.util.ArrayList;

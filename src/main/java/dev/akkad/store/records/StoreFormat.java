@@ -1,7 +1,7 @@
 package dev.akkad.store.records;
 
+import dev.akkad.machine.mvcc.Revision;
 import dev.akkad.machine.storage.MachineStore.Bucket;
-import dev.akkad.mvcc.Revision;
 import dev.akkad.store.level.Checksums;
 import java.nio.ByteBuffer;
 import java.util.Arrays;

@@ -1,9 +1,9 @@
 package dev.akkad.store.state;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.mvcc.ChecksumVisitor;
-import dev.akkad.mvcc.KeyValueCodec;
-import dev.akkad.mvcc.Revision;
+import dev.akkad.machine.mvcc.ChecksumVisitor;
+import dev.akkad.machine.mvcc.KeyValueCodec;
+import dev.akkad.machine.mvcc.Revision;
 import dev.akkad.store.table.Row;
 import dev.akkad.store.table.TableCursor;
 import dev.akkad.store.table.Tables;

@@ -2,8 +2,8 @@ package dev.akkad.store.state;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.base.PrefixCoded;
-import dev.akkad.mvcc.KeyValueCodec;
-import dev.akkad.mvcc.Revision;
+import dev.akkad.machine.mvcc.KeyValueCodec;
+import dev.akkad.machine.mvcc.Revision;
 import dev.akkad.store.table.Row;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -1,7 +1,7 @@
 package dev.akkad.store.state;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.mvcc.Revision;
+import dev.akkad.machine.mvcc.Revision;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.akkad.store.state;
 
-import dev.akkad.mvcc.Revision;
+import dev.akkad.machine.mvcc.Revision;
 import dev.akkad.store.records.StoreFormat;
 import dev.akkad.store.records.StoreView;
 import dev.akkad.store.table.Row;

@@ -1,8 +1,8 @@
 package dev.akkad.store.state;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.mvcc.RecentLists;
-import dev.akkad.mvcc.Revision;
+import dev.akkad.machine.mvcc.RecentLists;
+import dev.akkad.machine.mvcc.Revision;
 import java.lang.ref.WeakReference;
 import java.util.Map;
 import java.util.Objects;

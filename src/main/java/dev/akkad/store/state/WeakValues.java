@@ -2,7 +2,7 @@ package dev.akkad.store.state;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.base.SizeLimits;
-import dev.akkad.mvcc.Revision;
+import dev.akkad.machine.mvcc.Revision;
 import java.lang.ref.WeakReference;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;

@@ -6,7 +6,7 @@ import static dev.akkad.store.level.Tenancy.own;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
 import dev.akkad.base.Bytes;
-import dev.akkad.heap.HeapPlan;
+import dev.akkad.base.heap.HeapPlan;
 import dev.akkad.store.level.DamagedException;
 import dev.akkad.store.level.Directories;
 import java.io.ByteArrayOutputStream;

@@ -2,8 +2,8 @@ package dev.akkad.store.table;
 
 import static dev.akkad.store.level.Tenancy.own;
 
-import dev.akkad.mvcc.IndexCacheException;
-import dev.akkad.mvcc.IndexCacheStorage;
+import dev.akkad.machine.mvcc.IndexCacheException;
+import dev.akkad.machine.mvcc.IndexCacheStorage;
 import dev.akkad.store.level.SpaceGuard;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;

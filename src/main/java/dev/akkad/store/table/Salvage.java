@@ -1,10 +1,10 @@
 package dev.akkad.store.table;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.mvcc.KeyValue;
-import dev.akkad.mvcc.KeyValueCodec;
-import dev.akkad.mvcc.Revision;
-import dev.akkad.mvcc.RevisionHead;
+import dev.akkad.machine.mvcc.KeyValue;
+import dev.akkad.machine.mvcc.KeyValueCodec;
+import dev.akkad.machine.mvcc.Revision;
+import dev.akkad.machine.mvcc.RevisionHead;
 import dev.akkad.store.level.DamagedException;
 import java.io.IOException;
 import java.nio.file.Path;

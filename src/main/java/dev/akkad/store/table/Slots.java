@@ -1,6 +1,6 @@
 package dev.akkad.store.table;
 
-import dev.akkad.mvcc.Revision;
+import dev.akkad.machine.mvcc.Revision;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package dev.akkad.store.table;
 
-import dev.akkad.mvcc.ChecksumVisitor;
-import dev.akkad.mvcc.Revision;
-import dev.akkad.mvcc.RevisionHead;
+import dev.akkad.machine.mvcc.ChecksumVisitor;
+import dev.akkad.machine.mvcc.Revision;
+import dev.akkad.machine.mvcc.RevisionHead;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.BitSet;

@@ -4,8 +4,8 @@ import static dev.akkad.base.BigEndian.intAt;
 import static dev.akkad.base.BigEndian.longAt;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.mvcc.Revision;
-import dev.akkad.mvcc.RevisionHead;
+import dev.akkad.machine.mvcc.Revision;
+import dev.akkad.machine.mvcc.RevisionHead;
 import dev.akkad.store.level.LogScan;
 import java.nio.ByteBuffer;
 import java.util.Arrays;

@@ -1,6 +1,6 @@
 package dev.akkad.store.table;
 
-import dev.akkad.heap.HeapPlan;
+import dev.akkad.base.heap.HeapPlan;
 
 /**
  * How tables are written.

@@ -2,7 +2,7 @@ package dev.akkad.store.table;
 
 import static dev.akkad.store.level.Tenancy.own;
 
-import dev.akkad.mvcc.Revision;
+import dev.akkad.machine.mvcc.Revision;
 import dev.akkad.store.level.SpaceGuard;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,9 +1,9 @@
 package dev.akkad.store.table;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.mvcc.ChecksumVisitor;
-import dev.akkad.mvcc.Revision;
-import dev.akkad.mvcc.RevisionHead;
+import dev.akkad.machine.mvcc.ChecksumVisitor;
+import dev.akkad.machine.mvcc.Revision;
+import dev.akkad.machine.mvcc.RevisionHead;
 import dev.akkad.store.level.Directories;
 import java.io.Closeable;
 import java.io.IOException;

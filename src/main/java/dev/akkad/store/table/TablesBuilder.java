@@ -2,7 +2,7 @@ package dev.akkad.store.table;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.base.DaemonThreads;
-import dev.akkad.mvcc.Revision;
+import dev.akkad.machine.mvcc.Revision;
 import dev.akkad.store.level.Directories;
 import java.io.Closeable;
 import java.io.IOException;

@@ -3,9 +3,9 @@ package dev.akkad.api.call;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.machine.request.EtcdError;
-import dev.akkad.wire.GrpcCode;
-import dev.akkad.wire.GrpcError;
-import dev.akkad.wire.GrpcErrors;
+import dev.akkad.machine.wire.GrpcCode;
+import dev.akkad.machine.wire.GrpcError;
+import dev.akkad.machine.wire.GrpcErrors;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 

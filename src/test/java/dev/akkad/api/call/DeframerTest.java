@@ -3,8 +3,8 @@ package dev.akkad.api.call;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Damage;
-import dev.akkad.wire.GrpcError;
-import dev.akkad.wire.GrpcErrors;
+import dev.akkad.machine.wire.GrpcError;
+import dev.akkad.machine.wire.GrpcErrors;
 import io.netty.buffer.Unpooled;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -2,11 +2,11 @@ package dev.akkad.api.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.akkad.heap.Budget;
-import dev.akkad.heap.HeapPlan;
-import dev.akkad.heap.HeapPool;
-import dev.akkad.heap.Holder;
-import dev.akkad.heap.TestCall;
+import dev.akkad.base.heap.Budget;
+import dev.akkad.base.heap.HeapPlan;
+import dev.akkad.base.heap.HeapPool;
+import dev.akkad.base.heap.Holder;
+import dev.akkad.base.heap.TestCall;
 import dev.akkad.machine.request.EtcdError;
 import org.junit.jupiter.api.Test;
 

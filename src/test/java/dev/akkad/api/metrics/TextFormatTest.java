@@ -2,7 +2,7 @@ package dev.akkad.api.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.akkad.member.meter.Distribution;
+import dev.akkad.member.health.meter.Distribution;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 import org.junit.jupiter.api.Test;

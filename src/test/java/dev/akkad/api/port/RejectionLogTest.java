@@ -3,7 +3,7 @@ package dev.akkad.api.port;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.LoggedLines;
-import dev.akkad.tls.HandshakeFailures;
+import dev.akkad.base.tls.HandshakeFailures;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;

@@ -8,16 +8,16 @@ import dev.akkad.api.GrpcClient;
 import dev.akkad.api.MachineMember;
 import dev.akkad.api.PortFixture;
 import dev.akkad.base.Bytes;
+import dev.akkad.machine.mvcc.KeyRange;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
-import dev.akkad.mvcc.KeyRange;
-import dev.akkad.wire.pb.v3electionpb.CampaignRequest;
-import dev.akkad.wire.pb.v3electionpb.CampaignResponse;
-import dev.akkad.wire.pb.v3lockpb.LockRequest;
-import dev.akkad.wire.pb.v3lockpb.LockResponse;
-import dev.akkad.wire.pb.v3lockpb.UnlockRequest;
-import dev.akkad.wire.pb.v3lockpb.UnlockResponse;
+import dev.akkad.machine.wire.pb.v3electionpb.CampaignRequest;
+import dev.akkad.machine.wire.pb.v3electionpb.CampaignResponse;
+import dev.akkad.machine.wire.pb.v3lockpb.LockRequest;
+import dev.akkad.machine.wire.pb.v3lockpb.LockResponse;
+import dev.akkad.machine.wire.pb.v3lockpb.UnlockRequest;
+import dev.akkad.machine.wire.pb.v3lockpb.UnlockResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -125,8 +125,8 @@ final class QueueFixture implements AutoCloseable {
     void settle() {
         client.unary(
                 "grpc.health.v1.Health/Check",
-                dev.akkad.wire.pb.health.HealthCheckRequest.getDefaultInstance(),
-                dev.akkad.wire.pb.health.HealthCheckResponse.getDefaultInstance());
+                dev.akkad.machine.wire.pb.health.HealthCheckRequest.getDefaultInstance(),
+                dev.akkad.machine.wire.pb.health.HealthCheckResponse.getDefaultInstance());
     }
 
     Response.Range get(String key) {

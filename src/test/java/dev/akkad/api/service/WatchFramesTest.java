@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.api.call.Frames;
 import dev.akkad.base.Bytes;
+import dev.akkad.machine.mvcc.Event;
+import dev.akkad.machine.mvcc.KeyValue;
+import dev.akkad.machine.mvcc.Revision;
+import dev.akkad.machine.wire.KeyValues;
+import dev.akkad.machine.wire.Origin;
 import dev.akkad.member.WatchListener.WatchEvent;
 import dev.akkad.member.WatchListener.WatchResponse;
-import dev.akkad.mvcc.Event;
-import dev.akkad.mvcc.KeyValue;
-import dev.akkad.mvcc.Revision;
-import dev.akkad.wire.KeyValues;
-import dev.akkad.wire.Origin;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -42,7 +42,7 @@ final class WatchFramesTest {
     }
 
     private static byte[] expected(WatchResponse response) {
-        var message = dev.akkad.wire.pb.etcdserverpb.WatchResponse.newBuilder()
+        var message = dev.akkad.machine.wire.pb.etcdserverpb.WatchResponse.newBuilder()
                 .setHeader(ORIGIN.header(response.revision()))
                 .setWatchId(response.watchId())
                 .setCreated(response.created())

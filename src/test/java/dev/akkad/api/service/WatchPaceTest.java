@@ -3,11 +3,11 @@ package dev.akkad.api.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.machine.mvcc.Event;
+import dev.akkad.machine.mvcc.KeyValue;
+import dev.akkad.machine.mvcc.Revision;
 import dev.akkad.member.WatchListener.WatchEvent;
 import dev.akkad.member.WatchListener.WatchResponse;
-import dev.akkad.mvcc.Event;
-import dev.akkad.mvcc.KeyValue;
-import dev.akkad.mvcc.Revision;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;

@@ -3,13 +3,13 @@ package dev.akkad.api.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.machine.mvcc.Event;
+import dev.akkad.machine.mvcc.KeyValue;
+import dev.akkad.machine.mvcc.Revision;
 import dev.akkad.member.WatchListener.WatchEvent;
 import dev.akkad.member.WatchListener.WatchResponse;
-import dev.akkad.member.meter.Distribution;
-import dev.akkad.member.meter.WatchMeters;
-import dev.akkad.mvcc.Event;
-import dev.akkad.mvcc.KeyValue;
-import dev.akkad.mvcc.Revision;
+import dev.akkad.member.health.meter.Distribution;
+import dev.akkad.member.health.meter.WatchMeters;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.backup.Hints;
-import dev.akkad.backup.Subject;
 import dev.akkad.it.cluster.TestCluster;
+import dev.akkad.tools.backup.Hints;
+import dev.akkad.tools.backup.Subject;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

@@ -131,7 +131,7 @@ final class EndpointsIT {
         int index = cluster.follower();
         String key = "watched";
         long revision = cluster.client(index)
-                .execute(dev.akkad.check.Action.Write.put(key, "1"), Duration.ofSeconds(30))
+                .execute(dev.akkad.sim.check.Action.Write.put(key, "1"), Duration.ofSeconds(30))
                 .revision();
         try (Watching watch = cluster.client(index).watch("w", key, key + '\0', revision)) {
             cluster.etcdctl((index + 1) % 3).run("put", key, "2").ok();

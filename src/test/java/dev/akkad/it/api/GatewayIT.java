@@ -157,7 +157,8 @@ final class GatewayIT {
         for (int i = 0; i < 60; i++) {
             own.client(0)
                     .execute(
-                            dev.akkad.check.Action.Write.put("large/%02d".formatted(i), value), Duration.ofSeconds(30));
+                            dev.akkad.sim.check.Action.Write.put("large/%02d".formatted(i), value),
+                            Duration.ofSeconds(30));
         }
         try (RawHttp http = new RawHttp(own.member(0).clientPort())) {
             RawHttp.Head head = http.post("/v3/kv/range", "{\"key\":\"bGFyZ2Uv\",\"range_end\":\"bGFyZ2Uw\"}")

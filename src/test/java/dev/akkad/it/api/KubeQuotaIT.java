@@ -14,7 +14,7 @@ import dev.akkad.bench.kube.Programs;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.Leftovers;
 import dev.akkad.it.cluster.TestCluster;
-import dev.akkad.kubernetes.ApiClient;
+import dev.akkad.tools.kubernetes.ApiClient;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;

@@ -1,6 +1,6 @@
 package dev.akkad.it.api;
 
-import dev.akkad.toolkit.parser.GoUnquote;
+import dev.akkad.tools.parser.GoUnquote;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -2,10 +2,10 @@ package dev.akkad.it.api;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnknownFieldSet;
-import dev.akkad.cli.Akkadctl;
 import dev.akkad.it.cluster.Shell;
 import dev.akkad.it.cluster.TestCluster;
-import dev.akkad.toolkit.session.Io;
+import dev.akkad.tools.cli.Akkadctl;
+import dev.akkad.tools.session.Io;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;

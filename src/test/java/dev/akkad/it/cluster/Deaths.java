@@ -1,8 +1,8 @@
 package dev.akkad.it.cluster;
 
 import akka.actor.typed.ActorRef;
-import dev.akkad.member.supervision.ActorKiller;
-import dev.akkad.member.supervision.ActorKiller.Strike;
+import dev.akkad.member.runtime.supervision.ActorKiller;
+import dev.akkad.member.runtime.supervision.ActorKiller.Strike;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;

@@ -1,7 +1,7 @@
 package dev.akkad.it.cluster;
 
-import dev.akkad.check.Action;
-import dev.akkad.check.Result;
+import dev.akkad.sim.check.Action;
+import dev.akkad.sim.check.Result;
 import java.time.Duration;
 
 /** Sends requests to one member: one attempt, one deadline. */

@@ -1,8 +1,8 @@
 package dev.akkad.it.cluster;
 
 import com.google.protobuf.ByteString;
-import dev.akkad.check.Action;
-import dev.akkad.check.Result;
+import dev.akkad.sim.check.Action;
+import dev.akkad.sim.check.Result;
 import io.etcd.jetcd.api.Compare;
 import io.etcd.jetcd.api.DeleteRangeRequest;
 import io.etcd.jetcd.api.HashKVRequest;

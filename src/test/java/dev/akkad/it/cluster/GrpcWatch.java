@@ -1,6 +1,6 @@
 package dev.akkad.it.cluster;
 
-import dev.akkad.check.WatchRecord;
+import dev.akkad.sim.check.WatchRecord;
 import io.etcd.jetcd.api.Event;
 import io.etcd.jetcd.api.WatchCreateRequest;
 import io.etcd.jetcd.api.WatchGrpc;

@@ -1,6 +1,6 @@
 package dev.akkad.it.cluster;
 
-import dev.akkad.member.remote.PeerTransport;
+import dev.akkad.member.peer.remote.PeerTransport;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,10 +1,10 @@
 package dev.akkad.it.cluster;
 
 import dev.akkad.Eventually;
-import dev.akkad.check.Action;
-import dev.akkad.check.History;
-import dev.akkad.check.Op;
-import dev.akkad.check.Result;
+import dev.akkad.sim.check.Action;
+import dev.akkad.sim.check.History;
+import dev.akkad.sim.check.Op;
+import dev.akkad.sim.check.Result;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;

@@ -2,8 +2,8 @@ package dev.akkad.it.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.akkad.cli.Akkadctl;
-import dev.akkad.toolkit.session.Io;
+import dev.akkad.tools.cli.Akkadctl;
+import dev.akkad.tools.session.Io;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;

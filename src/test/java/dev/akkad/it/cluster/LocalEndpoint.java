@@ -1,12 +1,12 @@
 package dev.akkad.it.cluster;
 
-import dev.akkad.check.Action;
-import dev.akkad.check.Result;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
 import dev.akkad.member.Member;
 import dev.akkad.member.Reply;
+import dev.akkad.sim.check.Action;
+import dev.akkad.sim.check.Result;
 import dev.akkad.sim.workload.Requests;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

@@ -1,14 +1,14 @@
 package dev.akkad.it.cluster;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.check.WatchRecord;
+import dev.akkad.machine.mvcc.Event;
+import dev.akkad.machine.mvcc.KeyRange;
+import dev.akkad.machine.mvcc.KeyValue;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.member.Member;
 import dev.akkad.member.WatchListener;
 import dev.akkad.member.WatchStream;
-import dev.akkad.mvcc.Event;
-import dev.akkad.mvcc.KeyRange;
-import dev.akkad.mvcc.KeyValue;
+import dev.akkad.sim.check.WatchRecord;
 import org.jspecify.annotations.Nullable;
 
 /** Feeds a {@link Watching} from a session of a member in this JVM. */

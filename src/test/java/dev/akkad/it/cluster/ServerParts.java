@@ -5,7 +5,7 @@ import dev.akkad.api.port.PortThreads;
 import dev.akkad.member.node.DiskPorts;
 import dev.akkad.member.node.HostedMember;
 import dev.akkad.member.node.Remoting;
-import dev.akkad.member.port.PeerPort;
+import dev.akkad.member.peer.port.PeerPort;
 import dev.akkad.server.ActorMember;
 import io.netty.channel.group.ChannelGroup;
 import java.io.IOException;

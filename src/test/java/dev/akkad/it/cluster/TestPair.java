@@ -3,7 +3,7 @@ package dev.akkad.it.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
-import dev.akkad.check.Action;
+import dev.akkad.sim.check.Action;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

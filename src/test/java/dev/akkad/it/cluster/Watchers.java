@@ -1,7 +1,7 @@
 package dev.akkad.it.cluster;
 
 import dev.akkad.Eventually;
-import dev.akkad.check.WatchRecord;
+import dev.akkad.sim.check.WatchRecord;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

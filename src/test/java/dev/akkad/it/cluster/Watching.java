@@ -1,6 +1,6 @@
 package dev.akkad.it.cluster;
 
-import dev.akkad.check.WatchRecord;
+import dev.akkad.sim.check.WatchRecord;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.akkad.Eventually;
 import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.check.Action;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.HttpPage;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Shell;
 import dev.akkad.it.cluster.TestCluster;
 import dev.akkad.server.flags.ExitCode;
+import dev.akkad.sim.check.Action;
 import dev.akkad.store.Tampering;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -55,7 +55,7 @@ final class CorruptionIT {
                 case 1 -> new Action.Write(List.of(), List.of(new Action.Put(key, "t" + i), new Action.Delete(other)));
                 default -> Action.Write.put(key, "v" + i);
             };
-            revision = ((dev.akkad.check.Result.Wrote) cluster.client(0).execute(write, LIMIT)).revision();
+            revision = ((dev.akkad.sim.check.Result.Wrote) cluster.client(0).execute(write, LIMIT)).revision();
         }
         return revision;
     }

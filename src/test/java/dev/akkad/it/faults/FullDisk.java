@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assumptions.abort;
 
 import com.google.protobuf.ByteString;
 import dev.akkad.Eventually;
-import dev.akkad.check.Action;
-import dev.akkad.check.Result;
 import dev.akkad.it.cluster.Bulk;
 import dev.akkad.it.cluster.CallFailedException;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.EtcdClient;
 import dev.akkad.it.cluster.TestCluster;
+import dev.akkad.sim.check.Action;
+import dev.akkad.sim.check.Result;
 import dev.akkad.store.NativeLevelDb;
 import java.io.IOException;
 import java.nio.file.Path;

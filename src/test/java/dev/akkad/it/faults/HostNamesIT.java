@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.check.Action;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.TestCluster;
+import dev.akkad.sim.check.Action;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,8 +7,6 @@ import dev.akkad.Eventually;
 import dev.akkad.Group;
 import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.check.Action;
-import dev.akkad.check.Op;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.Evidence;
@@ -20,6 +18,8 @@ import dev.akkad.it.cluster.Shell;
 import dev.akkad.it.cluster.TestCluster;
 import dev.akkad.it.cluster.Watchers;
 import dev.akkad.server.flags.ExitCode;
+import dev.akkad.sim.check.Action;
+import dev.akkad.sim.check.Op;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.nio.file.Files;
@@ -60,7 +60,7 @@ final class LabIT {
             assertThat(cluster.member(0).log()).doesNotContain("lab:", "--lab");
             assertThat(Files.readString(classes))
                     .contains("dev.akkad.member.node.MemberSystem")
-                    .doesNotContain("dev.akkad.lab.");
+                    .doesNotContain("dev.akkad.server.lab.");
         }
     }
 

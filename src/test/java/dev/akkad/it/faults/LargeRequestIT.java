@@ -8,7 +8,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.akkad.Eventually;
 import dev.akkad.Group;
-import dev.akkad.heap.HeapPlan;
+import dev.akkad.base.heap.HeapPlan;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.EtcdClient;

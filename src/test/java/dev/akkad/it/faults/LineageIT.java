@@ -1,14 +1,13 @@
 package dev.akkad.it.faults;
 
-import static dev.akkad.backup.Tools.akkadutl;
 import static dev.akkad.it.faults.AutopilotIT.awaitLog;
 import static dev.akkad.it.faults.AutopilotIT.wipe;
+import static dev.akkad.tools.backup.Tools.akkadutl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Group;
 import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.backup.Tools;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.Changes;
 import dev.akkad.it.cluster.ClusterMember;
@@ -17,6 +16,7 @@ import dev.akkad.server.flags.ExitCode;
 import dev.akkad.store.Released;
 import dev.akkad.store.directory.RebuildFiles;
 import dev.akkad.store.directory.Supersession;
+import dev.akkad.tools.backup.Tools;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

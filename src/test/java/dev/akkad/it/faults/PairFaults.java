@@ -3,12 +3,12 @@ package dev.akkad.it.faults;
 import static dev.akkad.it.cluster.TestPair.LIMIT;
 
 import dev.akkad.Eventually;
-import dev.akkad.check.Op;
 import dev.akkad.it.cluster.Evidence;
 import dev.akkad.it.cluster.Load;
 import dev.akkad.it.cluster.TestCluster;
 import dev.akkad.it.cluster.TestPair;
 import dev.akkad.it.cluster.Watchers;
+import dev.akkad.sim.check.Op;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;

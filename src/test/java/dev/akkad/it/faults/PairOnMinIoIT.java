@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.backup.storage.MinIo;
-import dev.akkad.backup.storage.WitnessFile;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.Shell;
 import dev.akkad.it.cluster.TestPair;
-import dev.akkad.member.witness.WitnessStore;
+import dev.akkad.member.consensus.witness.WitnessStore;
+import dev.akkad.tools.backup.storage.MinIo;
+import dev.akkad.tools.backup.storage.WitnessFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;

@@ -1,19 +1,16 @@
 package dev.akkad.it.faults;
 
-import static dev.akkad.backup.Tools.akkadutl;
 import static dev.akkad.it.cluster.PairStates.LIMIT;
 import static dev.akkad.it.cluster.PairStates.awaitHealthy;
 import static dev.akkad.it.cluster.PairStates.awaitLog;
 import static dev.akkad.it.cluster.PairStates.awaitState;
+import static dev.akkad.tools.backup.Tools.akkadutl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
 import dev.akkad.Group;
 import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.backup.RunningCommand;
-import dev.akkad.backup.Tools;
-import dev.akkad.backup.storage.MinIo;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.FileTree;
@@ -21,6 +18,9 @@ import dev.akkad.it.cluster.Refusals;
 import dev.akkad.it.cluster.Shell;
 import dev.akkad.it.cluster.TestCluster;
 import dev.akkad.store.DataDir;
+import dev.akkad.tools.backup.RunningCommand;
+import dev.akkad.tools.backup.Tools;
+import dev.akkad.tools.backup.storage.MinIo;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

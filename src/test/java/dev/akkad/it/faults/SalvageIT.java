@@ -1,17 +1,17 @@
 package dev.akkad.it.faults;
 
-import static dev.akkad.backup.Tools.akkadutl;
+import static dev.akkad.tools.backup.Tools.akkadutl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.backup.Subject;
-import dev.akkad.client.Rpcs;
 import dev.akkad.it.cluster.Shell;
 import dev.akkad.it.cluster.TestCluster;
+import dev.akkad.machine.wire.pb.etcdserverpb.StatusRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.StatusResponse;
 import dev.akkad.store.level.Directories;
-import dev.akkad.wire.pb.etcdserverpb.StatusRequest;
-import dev.akkad.wire.pb.etcdserverpb.StatusResponse;
+import dev.akkad.tools.backup.Subject;
+import dev.akkad.tools.client.Rpcs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.check.Op;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.Changes;
 import dev.akkad.it.cluster.ClusterMember;
@@ -15,6 +14,7 @@ import dev.akkad.it.cluster.Load;
 import dev.akkad.it.cluster.TestCluster;
 import dev.akkad.it.cluster.Watchers;
 import dev.akkad.server.flags.ExitCode;
+import dev.akkad.sim.check.Op;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

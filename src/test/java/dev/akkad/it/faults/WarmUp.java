@@ -17,7 +17,8 @@ record WarmUp(TestCluster cluster) {
     private static final Duration LIMIT = Duration.ofMinutes(10);
 
     /** A compilation at tier 4 in each package on the path of a request. */
-    private static final List<Pattern> OPTIMIZED = Stream.of("api", "member.state", "member.consensus", "raft", "mvcc")
+    private static final List<Pattern> OPTIMIZED = Stream.of(
+                    "api", "member.runtime.state", "member.consensus", "raft", "machine.mvcc")
             .map(name -> Pattern.compile(" 4 +" + Pattern.quote("dev.akkad." + name + ".")))
             .toList();
 

@@ -14,7 +14,7 @@ import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.Shell;
 import dev.akkad.it.cluster.SleepingClient;
 import dev.akkad.it.cluster.TestCluster;
-import dev.akkad.wire.pb.etcdserverpb.WatchCreateRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.WatchCreateRequest;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,7 +1,7 @@
 package dev.akkad.it.helm;
 
-import dev.akkad.pki.Authority;
-import dev.akkad.pki.KeyedCertificate;
+import dev.akkad.tools.pki.Authority;
+import dev.akkad.tools.pki.KeyedCertificate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;

@@ -11,7 +11,7 @@ import dev.akkad.bench.kube.Pki;
 import dev.akkad.bench.kube.Programs;
 import dev.akkad.it.cluster.Leftovers;
 import dev.akkad.it.cluster.Shell;
-import dev.akkad.kubernetes.ApiClient;
+import dev.akkad.tools.kubernetes.ApiClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

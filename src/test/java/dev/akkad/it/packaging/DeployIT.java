@@ -18,7 +18,7 @@ import dev.akkad.it.cluster.Leftovers;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Shell;
 import dev.akkad.it.cluster.TestCluster;
-import dev.akkad.member.version.Build;
+import dev.akkad.member.membership.version.Build;
 import dev.akkad.server.config.Version;
 import dev.akkad.server.tracing.SpanCollector;
 import java.io.File;
@@ -186,7 +186,7 @@ final class DeployIT {
                 Stream<Path> libraries = Files.list(home.resolve("lib"))) {
             assertThat(jar.stream().map(JarEntry::getName))
                     .contains("dev/akkad/Main.class")
-                    .noneMatch(name -> name.startsWith("dev/akkad/engine/") || name.startsWith("dev/akkad/embed/"));
+                    .noneMatch(name -> name.startsWith("dev/akkad/sim/engine/") || name.startsWith("dev/akkad/embed/"));
             assertThat(libraries.map(library -> home.relativize(library).toString()))
                     .containsExactlyInAnyOrder(jar.getManifest()
                             .getMainAttributes()

@@ -1,7 +1,7 @@
 package dev.akkad.it.packaging;
 
 import dev.akkad.it.cluster.Program;
-import dev.akkad.member.version.Build;
+import dev.akkad.member.membership.version.Build;
 import java.nio.file.Path;
 
 /** The files that the build has put into {@code target/dist}. */

@@ -138,10 +138,12 @@ final class EmbedArtifactIT {
     void theEngineHasAJarOfItsOwnAndBringsAsm() throws IOException {
         try (ZipFile jar = new ZipFile(JAR.toFile())) {
             assertThat(entriesOfPacked(jar, "akkad-engine.jar"))
-                    .contains("dev/akkad/engine/EmbeddedEngine.class", "dev/akkad/engine/worlds/EmbeddedWorlds.class");
+                    .contains(
+                            "dev/akkad/sim/engine/EmbeddedEngine.class",
+                            "dev/akkad/sim/engine/worlds/EmbeddedWorlds.class");
             assertThat(entriesOfPacked(jar, "akkad.jar"))
-                    .contains("dev/akkad/sim/SimulatedCluster.class", "dev/akkad/check/History.class")
-                    .noneMatch(name -> name.startsWith("dev/akkad/engine/"));
+                    .contains("dev/akkad/sim/SimulatedCluster.class", "dev/akkad/sim/check/History.class")
+                    .noneMatch(name -> name.startsWith("dev/akkad/sim/engine/"));
             assertThat(jar.stream().map(entry -> entry.getName().replaceFirst("-\\d.*", "")))
                     .contains("META-INF/akkad/asm", "META-INF/akkad/asm-commons", "META-INF/akkad/asm-tree");
         }

@@ -14,7 +14,7 @@ import dev.akkad.it.cluster.Curl;
 import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.Leftovers;
 import dev.akkad.it.cluster.Shell;
-import dev.akkad.member.version.Build;
+import dev.akkad.member.membership.version.Build;
 import dev.akkad.server.tracing.SpanCollector;
 import dev.akkad.store.bolt.RealFiles;
 import java.io.IOException;

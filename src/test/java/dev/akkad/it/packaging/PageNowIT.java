@@ -12,7 +12,7 @@ import dev.akkad.it.cluster.Bulk;
 import dev.akkad.it.cluster.HttpPage;
 import dev.akkad.it.cluster.Shell;
 import dev.akkad.it.cluster.TestCluster;
-import dev.akkad.member.version.Build;
+import dev.akkad.member.membership.version.Build;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;

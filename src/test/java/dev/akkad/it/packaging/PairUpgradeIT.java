@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.check.Op;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Evidence;
@@ -17,6 +16,7 @@ import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.TestCluster;
 import dev.akkad.it.cluster.Watchers;
 import dev.akkad.server.flags.ExitCode;
+import dev.akkad.sim.check.Op;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

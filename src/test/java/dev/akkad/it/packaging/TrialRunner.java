@@ -1,8 +1,8 @@
 package dev.akkad.it.packaging;
 
 import dev.akkad.Jdk;
-import dev.akkad.engine.worlds.Trials;
 import dev.akkad.it.cluster.Shell;
+import dev.akkad.sim.engine.worlds.Trials;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /** Runs {@link Trials} in a JVM of their own, which works in {@code directory} and finds further classes there. */
 record TrialRunner(Path directory, Duration limit) {
-    private static final String TRIALS = "dev.akkad.engine.worlds.";
+    private static final String TRIALS = "dev.akkad.sim.engine.worlds.";
 
     /** Returns what they have printed. */
     String runWith(String option, String... steps) {
@@ -61,7 +61,7 @@ record TrialRunner(Path directory, Duration limit) {
     /** Runs a method under the annotation that a report or a picture names, as the test {@code again}. */
     String runAs(String annotation, String trials, String method) throws IOException {
         compile(Files.writeString(directory.resolve("Again.java"), """
-                package dev.akkad.engine.worlds;
+                package dev.akkad.sim.engine.worlds;
 
                 import dev.akkad.embed.sim.*;
 

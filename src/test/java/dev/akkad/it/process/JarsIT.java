@@ -33,7 +33,7 @@ final class JarsIT {
 
         assertThat(entries).contains("dev/akkad/Main.class", "akka/actor/Actor.class");
         assertThat(entries)
-                .filteredOn(name -> name.matches("dev/akkad/(cli/)?(sim|check|bench)/.*"))
+                .filteredOn(name -> name.matches("dev/akkad/(sim|bench)/.*"))
                 .isEmpty();
     }
 

@@ -2,16 +2,16 @@ package dev.akkad.it.process;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.akkad.auth.Permission;
 import dev.akkad.base.Bytes;
+import dev.akkad.machine.auth.Permission;
+import dev.akkad.machine.mvcc.KeyRange;
+import dev.akkad.machine.mvcc.KeyValue;
 import dev.akkad.machine.request.AuthRequest;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
 import dev.akkad.member.Member;
 import dev.akkad.member.Reply;
-import dev.akkad.mvcc.KeyRange;
-import dev.akkad.mvcc.KeyValue;
 import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.HexFormat;

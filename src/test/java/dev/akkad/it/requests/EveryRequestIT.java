@@ -24,7 +24,7 @@ import dev.akkad.it.requests.Cases.Case;
 import dev.akkad.it.requests.Client.Manner;
 import dev.akkad.it.requests.Client.Request;
 import dev.akkad.it.requests.Client.Transport;
-import dev.akkad.wire.pb.etcdserverpb.TxnRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.TxnRequest;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -102,7 +102,7 @@ final class EveryRequestIT {
 
     @Test
     void everyMethodAndEveryRouteHasACase() throws IOException {
-        String console = Files.readString(Path.of("src/main/java/dev/akkad/page/PageServer.java"));
+        String console = Files.readString(Path.of("src/main/java/dev/akkad/api/console/PageServer.java"));
 
         assertThat(methods().stream().map(EveryRequestIT::nameOf))
                 .containsExactlyInAnyOrderElementsOf(Cases.METHODS.keySet());

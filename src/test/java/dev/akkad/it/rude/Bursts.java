@@ -1,7 +1,7 @@
 package dev.akkad.it.rude;
 
 import com.google.protobuf.ByteString;
-import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.RangeRequest;
 import java.util.List;
 
 /** Clients that ask for much at once, and read what they are sent. */

@@ -1,7 +1,7 @@
 package dev.akkad.it.rude;
 
 import com.google.protobuf.MessageLite;
-import dev.akkad.wire.pb.etcdserverpb.WatchResponse;
+import dev.akkad.machine.wire.pb.etcdserverpb.WatchResponse;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.Status;

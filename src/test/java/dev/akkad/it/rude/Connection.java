@@ -3,7 +3,7 @@ package dev.akkad.it.rude;
 import com.google.protobuf.MessageLite;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.machine.request.EtcdError;
-import dev.akkad.wire.pb.health.HealthCheckRequest;
+import dev.akkad.machine.wire.pb.health.HealthCheckRequest;
 import io.grpc.Attributes;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;

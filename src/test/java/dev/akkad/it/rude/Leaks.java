@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.akkad.api.RawHttp2;
-import dev.akkad.wire.pb.v3electionpb.LeaderRequest;
-import dev.akkad.wire.pb.v3lockpb.LockRequest;
+import dev.akkad.machine.wire.pb.v3electionpb.LeaderRequest;
+import dev.akkad.machine.wire.pb.v3lockpb.LockRequest;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -3,8 +3,8 @@ package dev.akkad.it.rude;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.machine.request.EtcdError;
-import dev.akkad.wire.GrpcErrors;
-import dev.akkad.wire.pb.etcdserverpb.WatchResponse;
+import dev.akkad.machine.wire.GrpcErrors;
+import dev.akkad.machine.wire.pb.etcdserverpb.WatchResponse;
 import io.grpc.Status;
 import java.util.Map;
 import java.util.Set;

@@ -8,7 +8,7 @@ import com.google.protobuf.MessageLite;
 import dev.akkad.Eventually;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.TestCluster;
-import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.RangeRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

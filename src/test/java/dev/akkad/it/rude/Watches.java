@@ -1,7 +1,7 @@
 package dev.akkad.it.rude;
 
-import dev.akkad.wire.pb.etcdserverpb.WatchRequest;
-import dev.akkad.wire.pb.etcdserverpb.WatchResponse;
+import dev.akkad.machine.wire.pb.etcdserverpb.WatchRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.WatchResponse;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;

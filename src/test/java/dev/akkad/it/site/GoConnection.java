@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.akkad.base.DaemonThreads;
-import dev.akkad.client.Login;
 import dev.akkad.it.cluster.Leftovers;
 import dev.akkad.it.cluster.Shell;
 import dev.akkad.it.site.Connection.Failed;
 import dev.akkad.it.site.Connection.Listing;
 import dev.akkad.raft.Entry;
+import dev.akkad.tools.client.Login;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;

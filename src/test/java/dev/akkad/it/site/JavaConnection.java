@@ -2,10 +2,10 @@ package dev.akkad.it.site;
 
 import static dev.akkad.it.cluster.Jetcd.bytes;
 
-import dev.akkad.client.Login;
 import dev.akkad.it.site.Connection.Failed;
 import dev.akkad.it.site.Connection.Listing;
 import dev.akkad.raft.Entry;
+import dev.akkad.tools.client.Login;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.ClientBuilder;
 import io.etcd.jetcd.KeyValue;

@@ -22,11 +22,11 @@ final class LiveObjects {
 
     private static final List<Buffer> BUFFERS = List.of(
             new Buffer(
-                    "dev.akkad.page.Sample",
+                    "dev.akkad.api.console.Sample",
                     900,
                     1,
                     List.of("java.util.ImmutableCollections$ListN", "[Ljava.lang.Object;")),
-            new Buffer("dev.akkad.page.EventLog$Event", 900, 1, List.of()),
+            new Buffer("dev.akkad.api.console.EventLog$Event", 900, 1, List.of()),
             new Buffer(
                     "dev.akkad.member.auth.Jwt$Verified",
                     1000,

@@ -29,7 +29,7 @@ final class LiveObjectsTest {
         String histogram = """
                    1:          %d         900000  [Ljava.lang.Object; (java.base@17)
                    2:          %d          40000  java.util.ImmutableCollections$ListN (java.base@17)
-                   3:          %d          50000  dev.akkad.page.Sample
+                   3:          %d          50000  dev.akkad.api.console.Sample
                 """.formatted(11_000 + samples, 400 + samples, samples);
         return LiveObjects.count(histogram, 0);
     }

@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.MachineKit;
 import dev.akkad.machine.browse.Folders.Row;
-import dev.akkad.mvcc.KeyRange;
+import dev.akkad.machine.mvcc.KeyRange;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;

@@ -8,8 +8,8 @@ import static dev.akkad.machine.MachineKit.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.machine.MachineKit;
+import dev.akkad.machine.mvcc.KeyVersion;
 import dev.akkad.machine.request.Request;
-import dev.akkad.mvcc.KeyVersion;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

@@ -10,10 +10,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.MachineKit;
+import dev.akkad.machine.mvcc.KeyValue;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
-import dev.akkad.mvcc.KeyValue;
 import org.junit.jupiter.api.Test;
 
 class PutTest {

@@ -13,6 +13,7 @@ import static dev.akkad.machine.MachineKit.sorted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.machine.MachineKit;
+import dev.akkad.machine.mvcc.StoredKeyValues;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
@@ -21,7 +22,6 @@ import dev.akkad.machine.request.Request.RevisionFilter;
 import dev.akkad.machine.request.Request.SortOrder;
 import dev.akkad.machine.request.Request.SortTarget;
 import dev.akkad.machine.request.Response;
-import dev.akkad.mvcc.StoredKeyValues;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;

@@ -3,8 +3,8 @@ package dev.akkad.machine.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.machine.MachineKit;
-import dev.akkad.wire.EntryCodec;
-import dev.akkad.wire.pb.etcdserverpb.InternalRaftRequest;
+import dev.akkad.machine.wire.EntryCodec;
+import dev.akkad.machine.wire.pb.etcdserverpb.InternalRaftRequest;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;

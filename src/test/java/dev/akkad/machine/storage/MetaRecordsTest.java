@@ -2,9 +2,9 @@ package dev.akkad.machine.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.akkad.lineage.Lineage;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.MachineSettings;
+import dev.akkad.machine.lineage.Lineage;
 import dev.akkad.machine.request.MemberChange;
 import dev.akkad.machine.request.MemberChange.Kind;
 import dev.akkad.machine.request.Outcome;

@@ -2,8 +2,8 @@ package dev.akkad.member.auth;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.akkad.auth.Accounts;
 import dev.akkad.machine.AuthChange;
+import dev.akkad.machine.auth.Accounts;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Principal;
 import java.util.List;

@@ -2,9 +2,9 @@ package dev.akkad.member.auth;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.akkad.heap.Budget;
-import dev.akkad.heap.HeapPlan;
-import dev.akkad.heap.HeapPool;
+import dev.akkad.base.heap.Budget;
+import dev.akkad.base.heap.HeapPlan;
+import dev.akkad.base.heap.HeapPool;
 import dev.akkad.machine.AuthChange;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

@@ -3,7 +3,7 @@ package dev.akkad.member.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.LoggedLines;
-import dev.akkad.member.time.Clock;
+import dev.akkad.member.runtime.time.Clock;
 import dev.akkad.raft.ElectionLoss;
 import dev.akkad.raft.Step;
 import dev.akkad.raft.VoteRefusal;

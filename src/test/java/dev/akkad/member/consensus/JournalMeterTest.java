@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.LoggedLines;
 import dev.akkad.member.MemberContexts;
-import dev.akkad.member.meter.RaftMeters;
-import dev.akkad.member.state.MemberEnvironment;
-import dev.akkad.member.time.ManualClock;
+import dev.akkad.member.health.meter.RaftMeters;
+import dev.akkad.member.runtime.state.MemberEnvironment;
+import dev.akkad.member.runtime.time.ManualClock;
 import java.time.Duration;
 import java.util.ArrayList;
 import org.junit.jupiter.api.Test;

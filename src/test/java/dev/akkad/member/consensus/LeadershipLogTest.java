@@ -6,7 +6,7 @@ import akka.actor.testkit.typed.javadsl.TestInbox;
 import dev.akkad.LoggedLines;
 import dev.akkad.member.MemberContexts;
 import dev.akkad.member.node.MemberContext;
-import dev.akkad.member.protocol.GuardianCommand;
+import dev.akkad.member.runtime.protocol.GuardianCommand;
 import dev.akkad.raft.Input;
 import dev.akkad.raft.Membership;
 import dev.akkad.raft.Message;

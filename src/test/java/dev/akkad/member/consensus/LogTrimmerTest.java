@@ -3,11 +3,11 @@ package dev.akkad.member.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.heap.HeapPlan;
-import dev.akkad.heap.HeapPool;
+import dev.akkad.base.heap.HeapPlan;
+import dev.akkad.base.heap.HeapPool;
 import dev.akkad.member.MemberContexts;
 import dev.akkad.member.node.MemberContext;
-import dev.akkad.member.settings.MemberSettings;
+import dev.akkad.member.runtime.settings.MemberSettings;
 import dev.akkad.raft.ConfigChange;
 import dev.akkad.raft.Input;
 import dev.akkad.raft.Raft;

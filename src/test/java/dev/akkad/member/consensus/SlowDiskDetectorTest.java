@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.member.MemberContexts;
-import dev.akkad.member.meter.DiskTime;
-import dev.akkad.member.settings.MemberSettings;
-import dev.akkad.member.time.ManualClock;
+import dev.akkad.member.health.meter.DiskTime;
+import dev.akkad.member.runtime.settings.MemberSettings;
+import dev.akkad.member.runtime.time.ManualClock;
 import dev.akkad.raft.Entry;
 import dev.akkad.raft.Input;
 import dev.akkad.raft.Membership;

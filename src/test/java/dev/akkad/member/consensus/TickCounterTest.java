@@ -2,7 +2,7 @@ package dev.akkad.member.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.akkad.member.time.ManualClock;
+import dev.akkad.member.runtime.time.ManualClock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.akkad.member.keyspace;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.machine.request.Request;
-import dev.akkad.member.time.ManualClock;
+import dev.akkad.member.runtime.time.ManualClock;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

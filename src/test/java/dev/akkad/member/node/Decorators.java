@@ -1,7 +1,7 @@
 package dev.akkad.member.node;
 
-import dev.akkad.member.state.MemberPorts;
-import dev.akkad.member.supervision.BehaviorDecorator;
+import dev.akkad.member.runtime.state.MemberPorts;
+import dev.akkad.member.runtime.supervision.BehaviorDecorator;
 
 public final class Decorators {
     private Decorators() {}

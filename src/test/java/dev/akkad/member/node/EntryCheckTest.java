@@ -6,7 +6,7 @@ import dev.akkad.base.SizeLimits;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.MemberContexts;
-import dev.akkad.member.state.PeerState;
+import dev.akkad.member.runtime.state.PeerState;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.akkad.Eventually;
 import dev.akkad.member.ExitReason;
 import dev.akkad.member.MemberContexts;
-import dev.akkad.member.time.ManualClock;
+import dev.akkad.member.runtime.time.ManualClock;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;

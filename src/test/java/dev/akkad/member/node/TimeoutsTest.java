@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.member.MemberContexts;
-import dev.akkad.member.state.PendingRead;
-import dev.akkad.member.state.PendingRequests;
-import dev.akkad.member.state.Proposal;
-import dev.akkad.member.state.RaftView;
+import dev.akkad.member.runtime.state.PendingRead;
+import dev.akkad.member.runtime.state.PendingRequests;
+import dev.akkad.member.runtime.state.Proposal;
+import dev.akkad.member.runtime.state.RaftView;
 import java.util.ArrayList;
 import org.junit.jupiter.api.Test;
 

@@ -3,8 +3,8 @@ package dev.akkad.member.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Allocations;
-import dev.akkad.heap.HeapPlan;
-import dev.akkad.heap.ReadPins;
+import dev.akkad.base.heap.HeapPlan;
+import dev.akkad.base.heap.ReadPins;
 import dev.akkad.member.WatchListener.WatchEvent;
 import dev.akkad.member.WatchListener.WatchResponse;
 import dev.akkad.member.watch.World.Change;

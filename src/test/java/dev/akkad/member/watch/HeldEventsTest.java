@@ -3,14 +3,14 @@ package dev.akkad.member.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.heap.HeapPlan;
-import dev.akkad.heap.HeapPool;
-import dev.akkad.heap.Reservation;
-import dev.akkad.heap.WatchMemory;
+import dev.akkad.base.heap.HeapPlan;
+import dev.akkad.base.heap.HeapPool;
+import dev.akkad.base.heap.Reservation;
+import dev.akkad.base.heap.WatchMemory;
+import dev.akkad.machine.mvcc.Event;
+import dev.akkad.machine.mvcc.KeyValue;
+import dev.akkad.machine.mvcc.Revision;
 import dev.akkad.member.WatchListener.WatchEvent;
-import dev.akkad.mvcc.Event;
-import dev.akkad.mvcc.KeyValue;
-import dev.akkad.mvcc.Revision;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -1,15 +1,15 @@
 package dev.akkad.member.watch;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.heap.HeapPlan;
-import dev.akkad.heap.HeapPool;
-import dev.akkad.heap.ReadPins;
-import dev.akkad.heap.Reservation;
-import dev.akkad.heap.WatchMemory;
+import dev.akkad.base.heap.HeapPlan;
+import dev.akkad.base.heap.HeapPool;
+import dev.akkad.base.heap.ReadPins;
+import dev.akkad.base.heap.Reservation;
+import dev.akkad.base.heap.WatchMemory;
+import dev.akkad.machine.mvcc.KeyRange;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.member.WatchListener.WatchResponse;
 import dev.akkad.member.WatchStream;
-import dev.akkad.mvcc.KeyRange;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -3,11 +3,11 @@ package dev.akkad.member.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.machine.mvcc.Event;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.member.WatchListener.WatchEvent;
 import dev.akkad.member.WatchListener.WatchResponse;
 import dev.akkad.member.watch.World.Change;
-import dev.akkad.mvcc.Event;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -464,8 +464,8 @@ class SessionStateTest {
     @Test
     void sizeIsProtobufs() {
         Event.Type put = Event.Type.PUT;
-        var kv = new dev.akkad.mvcc.KeyValue(Bytes.utf8("key"), 2, 300, 1, Bytes.utf8("v".repeat(200)), -1);
-        var event = new WatchEvent(new Event(put, kv, new dev.akkad.mvcc.Revision(300, 0)), null);
+        var kv = new dev.akkad.machine.mvcc.KeyValue(Bytes.utf8("key"), 2, 300, 1, Bytes.utf8("v".repeat(200)), -1);
+        var event = new WatchEvent(new Event(put, kv, new dev.akkad.machine.mvcc.Revision(300, 0)), null);
 
         // key 5, create 2, mod 3, version 2, value 203, lease 11 = 226; kv 229; event 232
         assertThat(ResponseSize.ofEvent(event)).isEqualTo(232);

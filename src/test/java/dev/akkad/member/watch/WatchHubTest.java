@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.heap.HeapPlan;
-import dev.akkad.heap.ReadPins;
+import dev.akkad.base.heap.HeapPlan;
+import dev.akkad.base.heap.ReadPins;
+import dev.akkad.machine.mvcc.Event;
+import dev.akkad.machine.mvcc.KeyRange;
 import dev.akkad.member.WatchListener.WatchEvent;
 import dev.akkad.member.watch.HubReply.WatcherEvents;
 import dev.akkad.member.watch.World.Change;
-import dev.akkad.mvcc.Event;
-import dev.akkad.mvcc.KeyRange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;

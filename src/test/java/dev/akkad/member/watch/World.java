@@ -1,10 +1,10 @@
 package dev.akkad.member.watch;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.machine.mvcc.Event;
+import dev.akkad.machine.mvcc.KeyValue;
+import dev.akkad.machine.mvcc.Revision;
 import dev.akkad.member.WatchListener.WatchEvent;
-import dev.akkad.mvcc.Event;
-import dev.akkad.mvcc.KeyValue;
-import dev.akkad.mvcc.Revision;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

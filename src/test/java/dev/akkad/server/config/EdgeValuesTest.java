@@ -3,7 +3,7 @@ package dev.akkad.server.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.akkad.member.settings.MemberSettings;
+import dev.akkad.member.runtime.settings.MemberSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -3,11 +3,11 @@ package dev.akkad.server.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.akkad.heap.HeapPlan;
-import dev.akkad.member.settings.MemberSettings;
-import dev.akkad.member.settings.MemberSettings.AutoCompaction;
-import dev.akkad.member.settings.MemberSettings.Limits;
-import dev.akkad.member.settings.QueueLimits;
+import dev.akkad.base.heap.HeapPlan;
+import dev.akkad.member.runtime.settings.MemberSettings;
+import dev.akkad.member.runtime.settings.MemberSettings.AutoCompaction;
+import dev.akkad.member.runtime.settings.MemberSettings.Limits;
+import dev.akkad.member.runtime.settings.QueueLimits;
 import dev.akkad.server.flags.EtcdUrl;
 import dev.akkad.server.flags.ExitCode;
 import dev.akkad.server.flags.FeatureGate;
@@ -41,12 +41,12 @@ class FlagsTest {
     @Test
     void maintenanceIsEnabledByFlagsAndFeatureGates() {
         assertThat(of("--corrupt-check-time=0").upkeep())
-                .isEqualTo(dev.akkad.member.settings.MemberSettings.Maintenance.DEFAULT);
+                .isEqualTo(dev.akkad.member.runtime.settings.MemberSettings.Maintenance.DEFAULT);
         String all = "--feature-gates=InitialCorruptCheck=true,CompactHashCheck=true --corrupt-check-time=1h"
                 + " --experimental-compact-hash-check-time=2m --compaction-batch-limit=10"
                 + " --compaction-sleep-interval=1s --bootstrap-defrag-threshold-megabytes=3";
         assertThat(of(all).upkeep())
-                .isEqualTo(new dev.akkad.member.settings.MemberSettings.Maintenance(
+                .isEqualTo(new dev.akkad.member.runtime.settings.MemberSettings.Maintenance(
                         true,
                         Duration.ofHours(1),
                         Duration.ofMinutes(2),

@@ -3,8 +3,8 @@ package dev.akkad.server.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.akkad.base.tls.TlsSettings;
 import dev.akkad.server.flags.StartupException;
-import dev.akkad.tls.TlsSettings;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;

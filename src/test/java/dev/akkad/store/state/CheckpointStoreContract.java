@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.machine.mvcc.KeyValueCodec;
+import dev.akkad.machine.mvcc.Revision;
 import dev.akkad.machine.storage.MachineStore.Bucket;
-import dev.akkad.mvcc.KeyValueCodec;
-import dev.akkad.mvcc.Revision;
 import dev.akkad.store.records.CheckpointStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;

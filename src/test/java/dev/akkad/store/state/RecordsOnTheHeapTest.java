@@ -3,11 +3,11 @@ package dev.akkad.store.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Group;
-import dev.akkad.auth.Permission;
-import dev.akkad.auth.User;
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.MachineSettings;
+import dev.akkad.machine.auth.Permission;
+import dev.akkad.machine.auth.User;
 import dev.akkad.machine.request.AuthRequest;
 import dev.akkad.machine.request.Request;
 import dev.akkad.store.Fixtures;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.machine.mvcc.Revision;
 import dev.akkad.machine.storage.MachineStore.Bucket;
-import dev.akkad.mvcc.Revision;
 import dev.akkad.store.Fixtures;
 import dev.akkad.store.level.DamagedException;
 import dev.akkad.store.records.StoreFormat;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.Group;
 import dev.akkad.base.Bytes;
-import dev.akkad.mvcc.Revision;
+import dev.akkad.machine.mvcc.Revision;
 import dev.akkad.store.Fixtures;
 import dev.akkad.store.level.NoSpaceException;
 import dev.akkad.store.level.SpaceGuard;

@@ -2,7 +2,7 @@ package dev.akkad.store.table;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.akkad.mvcc.Revision;
+import dev.akkad.machine.mvcc.Revision;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

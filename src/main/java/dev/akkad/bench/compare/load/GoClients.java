@@ -9,7 +9,7 @@ import dev.akkad.bench.Report;
 import dev.akkad.bench.ReportText;
 import dev.akkad.bench.compare.process.Cluster;
 import dev.akkad.bench.compare.report.Output;
-import dev.akkad.wire.GrpcCode;
+import dev.akkad.machine.wire.GrpcCode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -9,7 +9,7 @@ import dev.akkad.bench.Report;
 import dev.akkad.bench.Target;
 import dev.akkad.bench.UnaryLoad;
 import dev.akkad.bench.compare.process.Cleanup;
-import dev.akkad.wire.GrpcCode;
+import dev.akkad.machine.wire.GrpcCode;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.ByteBuffer;

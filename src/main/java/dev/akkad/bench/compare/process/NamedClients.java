@@ -1,11 +1,11 @@
 package dev.akkad.bench.compare.process;
 
+import dev.akkad.base.tls.ClientTls;
+import dev.akkad.base.tls.TlsException;
 import dev.akkad.bench.BenchException;
-import dev.akkad.pki.Authority;
-import dev.akkad.pki.KeyedCertificate;
-import dev.akkad.tls.ClientTls;
-import dev.akkad.tls.TlsException;
-import dev.akkad.toolkit.file.PrivateFile;
+import dev.akkad.tools.file.PrivateFile;
+import dev.akkad.tools.pki.Authority;
+import dev.akkad.tools.pki.KeyedCertificate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -8,7 +8,7 @@ import dev.akkad.bench.compare.process.Cluster;
 import dev.akkad.bench.compare.process.Product;
 import dev.akkad.bench.compare.process.Tool;
 import dev.akkad.bench.compare.trial.Trial;
-import dev.akkad.client.Loops;
+import dev.akkad.tools.client.Loops;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package dev.akkad.bench.compare.rows;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.akkad.net.http.SimpleServer;
+import dev.akkad.base.net.http.SimpleServer;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.InetAddress;

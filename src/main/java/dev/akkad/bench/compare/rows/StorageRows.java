@@ -13,7 +13,7 @@ import dev.akkad.bench.compare.process.Cluster;
 import dev.akkad.bench.compare.report.Figure;
 import dev.akkad.bench.compare.trial.Options;
 import dev.akkad.bench.compare.trial.Trial;
-import dev.akkad.wire.pb.etcdserverpb.StatusResponse;
+import dev.akkad.machine.wire.pb.etcdserverpb.StatusResponse;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;

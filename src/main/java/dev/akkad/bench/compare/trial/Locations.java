@@ -5,7 +5,7 @@ import dev.akkad.bench.compare.load.GoProgram;
 import dev.akkad.bench.compare.process.Cleanup;
 import dev.akkad.bench.compare.process.Product;
 import dev.akkad.bench.kube.Programs;
-import dev.akkad.toolkit.parser.Values;
+import dev.akkad.tools.parser.Values;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

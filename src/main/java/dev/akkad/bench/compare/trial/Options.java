@@ -1,7 +1,7 @@
 package dev.akkad.bench.compare.trial;
 
 import dev.akkad.bench.KeySpace;
-import dev.akkad.toolkit.parser.Values;
+import dev.akkad.tools.parser.Values;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;

@@ -1,8 +1,0 @@
-/**
- * The commands that read, write, watch and copy keys. Start with {@link dev.akkad.cli.command.keys.KeyCommands}, whose
- * requests {@code TxnGrammar} also uses for the lines of a transaction.
- */
-@NullMarked
-package dev.akkad.cli.command.keys;
-
-import org.jspecify.annotations.NullMarked;

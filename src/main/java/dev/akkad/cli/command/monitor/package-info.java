@@ -1,8 +1,0 @@
-/**
- * The commands that show how a cluster is doing: {@code status}, {@code top}, {@code audit} and {@code check}. Start
- * with {@link dev.akkad.cli.command.monitor.StatusCommand}.
- */
-@NullMarked
-package dev.akkad.cli.command.monitor;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * {@code akkad lab}: injects faults into members started with {@code --lab}. Start with
- * {@link dev.akkad.cli.lab.LabCommands}. It uses only their HTTP fault API, never the classes of {@code dev.akkad.lab}.
- */
-@NullMarked
-package dev.akkad.cli.lab;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * The protocol of a cut-over, apart from any transport: {@code akkadctl follow} and the simulation both run it. Start
- * with {@link dev.akkad.cutover.CutOverProtocol}.
- */
-@NullMarked
-package dev.akkad.cutover;
-
-import org.jspecify.annotations.NullMarked;

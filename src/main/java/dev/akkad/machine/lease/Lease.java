@@ -1,0 +1,56 @@
+package dev.akkad.machine.lease;
+
+import dev.akkad.base.Bytes;
+import dev.akkad.base.ProtoReader;
+import dev.akkad.base.ProtoWriter;
+
+/**
+ * The replicated state of one lease, stored as etcd's {@code leasepb.Lease}.
+ *
+ * @param id any number but 0
+ * @param ttlSeconds the granted TTL
+ * @param remainingTtlSeconds a checkpoint imported from etcd, 0 = none. Ignored, because the lease may have been
+ *     renewed since
+ */
+public record Lease(long id, long ttlSeconds, long remainingTtlSeconds) {
+    private static final int ID = 1;
+    private static final int TTL = 2;
+    private static final int REMAINING_TTL = 3;
+
+    /** Eight bytes, big endian, two's complement: the key in the store. */
+    public Bytes key() {
+        return keyOf(id);
+    }
+
+    static Bytes keyOf(long id) {
+        byte[] key = new byte[Long.BYTES];
+        for (int i = 0; i < Long.BYTES; i++) {
+            key[i] = (byte) (id >>> (56 - 8 * i));
+        }
+        return Bytes.wrap(key);
+    }
+
+    public Bytes encode() {
+        return new ProtoWriter(24)
+                .varint(ID, id)
+                .varint(TTL, ttlSeconds)
+                .varint(REMAINING_TTL, remainingTtlSeconds)
+                .toBytes();
+    }
+
+    public static Lease decode(Bytes encoded) {
+        long id = 0;
+        long ttlSeconds = 0;
+        long remainingTtlSeconds = 0;
+        ProtoReader reader = new ProtoReader(encoded);
+        while (reader.next()) {
+            switch (reader.field()) {
+                case ID -> id = reader.varint();
+                case TTL -> ttlSeconds = reader.varint();
+                case REMAINING_TTL -> remainingTtlSeconds = reader.varint();
+                default -> reader.skip();
+            }
+        }
+        return new Lease(id, ttlSeconds, remainingTtlSeconds);
+    }
+}

@@ -1,8 +1,0 @@
-package dev.akkad.member.maintenance;
-
-import akka.actor.typed.ActorRef;
-import dev.akkad.member.protocol.KeyspaceCommand;
-import java.util.List;
-
-/** Work for {@link SpaceReclaimer}: when it ends, the requests in {@code asked} and {@code replyTo} are answered. */
-public record Defragmentation(List<Long> asked, ActorRef<KeyspaceCommand> replyTo) {}

@@ -1,8 +1,0 @@
-package dev.akkad.mvcc;
-
-/** Receives the versions in a range, in key order. */
-@FunctionalInterface
-public interface VersionVisitor {
-    /** @return whether to go on */
-    boolean visit(KeyVersion version);
-}

@@ -1,8 +1,0 @@
-package dev.akkad.net.http;
-
-/**
- * The user event that makes a connection close after the responses that are under way.
- *
- * @param millisMax how long those may take
- */
-public record Shutdown(long millisMax) {}

@@ -1,5 +1,0 @@
-/** Options that all TCP sockets of members and tools share. The subpackage serves HTTP. */
-@NullMarked
-package dev.akkad.net;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Shortens akkadctl's start. {@link dev.akkad.training.akkadctl.Training} runs common commands while the JVM records
- * its class-data archive. This package is part of {@code akkad-ctl.jar}, so it may use only what that jar holds.
- */
-@NullMarked
-package dev.akkad.training.akkadctl;
-
-import org.jspecify.annotations.NullMarked;

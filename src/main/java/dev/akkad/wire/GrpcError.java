@@ -1,4 +1,0 @@
-package dev.akkad.wire;
-
-/** The status of a failed call. Clients match on the text. */
-public record GrpcError(GrpcCode code, String text) {}
