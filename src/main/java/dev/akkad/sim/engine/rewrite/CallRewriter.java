@@ -75,6 +75,10 @@ final class CallRewriter extends MethodVisitor {
             super.visitTypeInsn(Opcodes.CHECKCAST, owner);
             return;
         }
+        // A channel that SimulatedGrpc has connected gets no call, and so never asks for a transport.
+        if (owner.startsWith("io/grpc/") && name.equals("newClientTransport")) {
+            tellBorder("refuse", "gRPC's own transport " + Border.HOW_TO_CONNECT);
+        }
         if (Replacements.isRefused(files, owner, name)) {
             tellBorder("refuse", spelled(owner, name));
         }

@@ -4,6 +4,9 @@ import java.util.Queue;
 
 /** Where a world ends. Rewritten classes call this just before they would leave it. */
 public final class Border {
+    public static final String HOW_TO_CONNECT =
+            "(build jetcd's client with SimulatedGrpc.connect(me, builder).build())";
+
     private Border() {}
 
     /** Fails the world, even if the program catches the error. */
@@ -28,7 +31,7 @@ public final class Border {
     public static Object vertx() {
         Queue<Object> offered = Life.current().vertxOffered();
         if (offered.isEmpty()) {
-            refuse("Vertx.vertx() (build jetcd's client with SimulatedGrpc.connect(me, builder).build())");
+            refuse("Vertx.vertx() " + HOW_TO_CONNECT);
         }
         return offered.remove();
     }

@@ -79,6 +79,11 @@ final class CutTrials {
     void forgetsToConnect(World world) {
         world.process(
                 "p",
-                me -> Client.builder().endpoints("http://127.0.0.1:1").build().getKVClient());
+                me -> Client.builder()
+                        .endpoints("http://127.0.0.1:1")
+                        .build()
+                        .getKVClient()
+                        .get(Session.bytes("k"))
+                        .get());
     }
 }
