@@ -486,7 +486,7 @@
       <scope>provided</scope>
     </dependency>
 
-    <!-- encrypted backups; in target/s3 too. Java 17's own ChaCha20 takes ten times as long as Conscrypt's -->
+    <!-- encrypted backups; in target/s3 too. Java's own ChaCha20 takes three to four times as long as Conscrypt's -->
     <dependency>
       <groupId>com.exceptionfactory.jagged</groupId>
       <artifactId>jagged-x25519</artifactId>

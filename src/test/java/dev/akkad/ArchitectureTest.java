@@ -169,6 +169,25 @@ final class ArchitectureTest {
             .because("the core must run anywhere, the simulation above all");
 
     @ArchTest
+    static void thePartsOfTheMachineStandAlone(JavaClasses classes) {
+        for (String part : trees("machine.mvcc", "machine.lease", "machine.auth", "machine.lineage", "sim.check")) {
+            noClasses()
+                    .that(resideInAPackage(part))
+                    .should()
+                    .dependOnClassesThat(resideInAPackage(ROOT + "..").and(notIn(part, ROOT + ".base")))
+                    .check(classes);
+        }
+    }
+
+    @ArchTest
+    static final ArchRule THE_SIMULATOR_NEEDS_ONLY_MEMBERS = noClasses()
+            .that(resideInAPackage(tree("sim")).and(notIn(trees("sim.engine", "sim.cli"))))
+            .should()
+            .dependOnClassesThat(
+                    resideInAnyPackage(trees("api", "server", "tools", "embed")).and(notIn(tree("tools.cutover"))))
+            .because("it replaces the ports, and akkad-embed packs it without most tools");
+
+    @ArchTest
     static final ArchRule THE_RULES_OF_BELONGING_HAVE_NO_EFFECTS = noClasses()
             .that(resideInAnyPackage(tree("member.membership.belonging")))
             .should()
@@ -245,6 +264,13 @@ final class ArchitectureTest {
             .should()
             .onlyDependOnClassesThat(resideInAnyPackage(tree("embed"), "java..", "org.junit..", "org.jspecify.."))
             .because("it shares the class path of somebody else's test");
+
+    @ArchTest
+    static final ArchRule THE_ENGINE_NEEDS_NO_TOOL = noClasses()
+            .that(resideInAPackage(tree("sim.engine")))
+            .should()
+            .dependOnClassesThat(resideInAPackage(tree("tools")))
+            .because("akkad-embed leaves most of them out");
 
     @ArchTest
     static final ArchRule NO_SERVER_KNOWS_THE_ENGINE = noClasses()

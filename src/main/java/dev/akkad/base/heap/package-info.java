@@ -13,7 +13,8 @@
  * <p>When a {@link dev.akkad.base.heap.Budget} is full, {@link dev.akkad.base.heap.Reclaimer} decides who gives way.
  *
  * <p>No other package divides the heap. What the data take is counted in {@code machine.heap}. Nothing here has a
- * clock: time passes as the client port calls {@link dev.akkad.base.heap.Holder#onSecond}.
+ * clock: time passes as the client port calls {@link dev.akkad.base.heap.Holder#onSecond}. A put for which the data
+ * have no room is refused by {@code member.node.HeapRoom}.
  */
 @NullMarked
 package dev.akkad.base.heap;

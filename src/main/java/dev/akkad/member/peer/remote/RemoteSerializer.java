@@ -149,6 +149,6 @@ public final class RemoteSerializer extends SerializerWithStringManifest impleme
     }
 
     private static IllegalArgumentException unexpected(Object message) {
-        return new IllegalArgumentException(message.getClass() + " (expected: a message of member.remote)");
+        return new IllegalArgumentException(message.getClass() + " (expected: a message of member.peer.remote)");
     }
 }
