@@ -20,6 +20,12 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
+      <!-- jetcd needs it, and Quarkus names a version that does not exist. -->
+      <dependency>
+        <groupId>io.vertx</groupId>
+        <artifactId>vertx-grpc</artifactId>
+        <version>5.1.2</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 
