@@ -110,7 +110,7 @@ final class PagePictureIT {
 
     @Test
     void itShowsWhoVotedTwice() throws IOException {
-        String report = run("akkad sim --seed 2 --scenario split-vote --mutant vote-twice");
+        String report = run("akkad sim --seed 1 --scenario split-vote --mutant vote-twice");
         String leader = find("(m\\d) became the leader", report);
         List<String> expected = new ArrayList<>(
                 List.of(find("although only (.*) have a vote", report).split(" and ")));
