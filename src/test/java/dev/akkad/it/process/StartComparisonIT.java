@@ -60,6 +60,8 @@ final class StartComparisonIT {
             "would have no effect|strangers would get in|would keep nobody out|would be ignored|security settings",
             "Other members would refuse the member's own peer certificate.",
             "other members would refuse",
+            "A restored or forced member finds that the cluster which it would replace still serves.",
+            "still serves",
             "A setting that only akkad reads is invalid.",
             "--lab|--initial-auth needs|(?i:keep.log|listen.page.url|leader.priority|nospace.compaction.retention)");
 
