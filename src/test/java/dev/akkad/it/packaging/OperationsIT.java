@@ -63,8 +63,12 @@ final class OperationsIT {
 
     @Test
     void everyOperatorsPageWithCommandsIsWalked() {
-        List<Path> elsewhere =
-                pages("deploy/helm", "repair/helm", "deploy/store-of-kubernetes", "operate/audit-and-limits");
+        List<Path> elsewhere = pages(
+                "deploy/helm",
+                "repair/helm",
+                "deploy/patroni",
+                "deploy/store-of-kubernetes",
+                "operate/audit-and-limits");
 
         assertThat(Stream.of("deploy", "migrate", "operate", "repair")
                         .flatMap(group -> Manual.files("docs/" + group, ".md").stream())

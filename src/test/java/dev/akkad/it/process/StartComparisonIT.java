@@ -61,7 +61,7 @@ final class StartComparisonIT {
             "Other members would refuse the member's own peer certificate.",
             "other members would refuse",
             "A restored or forced member finds that the cluster which it would replace still serves.",
-            "still serves",
+            "The cluster has a majority|its cluster still serves",
             "A setting that only akkad reads is invalid.",
             "--lab|--initial-auth needs|(?i:keep.log|listen.page.url|leader.priority|nospace.compaction.retention)");
 
