@@ -13,6 +13,7 @@ import dev.akkad.api.call.Frames;
 import dev.akkad.api.call.ListenAddress;
 import dev.akkad.api.port.PortThreads;
 import dev.akkad.base.Bytes;
+import dev.akkad.base.heap.Budget;
 import dev.akkad.machine.mvcc.KeyValue;
 import dev.akkad.machine.request.Response;
 import dev.akkad.machine.wire.pb.etcdserverpb.PutRequest;
@@ -264,6 +265,27 @@ final class ConnectionRulesTest {
         }
 
         Eventually.holds("all arrive", () -> received.get() > 100 * value.length());
+    }
+
+    /** Its slices share one array, which stays until the last is sent. */
+    @Test
+    void aLongLineCountsWholeWhileItIsReadInPart() {
+        KeyValue leader = new KeyValue(Bytes.utf8("k"), 2, 2, 1, Bytes.wrap(new byte[3_000_000]), 7);
+        fixture.member.machine = any -> FakeMember.done(new Response.Range(42, List.of(leader), false, 1));
+        HttpClientRequest request = PortFixture.await(connect().request())
+                .setMethod(HttpMethod.POST)
+                .setURI("/v3/election/observe");
+        AtomicInteger received = new AtomicInteger();
+        request.response()
+                .onSuccess(open -> open.handler(data -> {
+                    if (received.addAndGet(data.length()) > 500_000) {
+                        open.pause();
+                    }
+                }));
+        PortFixture.await(request.end("{}"));
+        Eventually.holds("a part has arrived", () -> received.get() > 500_000);
+
+        assertThat(fixture.member.heap().heldBytes(Budget.RESPONSES)).isGreaterThan(4_000_000);
     }
 
     @Test

@@ -124,13 +124,14 @@ public abstract sealed class HttpExchange extends Duplex permits Http1Exchange, 
             writeHead(HttpResponseStatus.valueOf(status));
         }
         ByteBuf rest = head().is("HEAD") ? Unpooled.EMPTY_BUFFER : Unpooled.wrappedBuffer(body);
+        // Every slice retains the whole array, so all of it counts until the last is sent.
+        ChannelPromise promise = countedPromise(rest.readableBytes());
         if (rest.readableBytes() > SLICE_BYTES) {
             beginChunk(rest.readableBytes());
         }
         while (rest.readableBytes() > SLICE_BYTES) {
-            writeData(rest.readRetainedSlice(SLICE_BYTES), false, countedPromise(SLICE_BYTES));
+            writeData(rest.readRetainedSlice(SLICE_BYTES), false, countedPromise(0));
         }
-        ChannelPromise promise = countedPromise(rest.readableBytes());
         if (isLast) {
             hasEnded = true;
             discardInput();
