@@ -3,7 +3,7 @@ package dev.akkad.bench.compare.rows;
 import dev.akkad.bench.BenchException;
 import dev.akkad.bench.Probe;
 import dev.akkad.bench.Report;
-import dev.akkad.bench.compare.probe.MetricsPage;
+import dev.akkad.bench.compare.probe.Scrape;
 import dev.akkad.bench.compare.process.Cluster;
 import dev.akkad.bench.compare.process.Product;
 import dev.akkad.bench.compare.report.Figure;
@@ -78,7 +78,7 @@ public final class AuditRow {
 
     /** A log that drops lines is cheaper than one that is complete. */
     private static void checkComplete(Cluster audited, Path log) throws IOException {
-        long dropped = (long) MetricsPage.value(audited.clientUrls().get(0), "akkad_audit_dropped_lines_total");
+        long dropped = (long) Scrape.value(audited.clientUrls().get(0), "akkad_audit_dropped_lines_total");
         if (dropped > 0) {
             throw new BenchException("the audit log has dropped " + dropped + " lines");
         }

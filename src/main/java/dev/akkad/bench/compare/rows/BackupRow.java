@@ -6,8 +6,8 @@ import dev.akkad.bench.Report;
 import dev.akkad.bench.Target;
 import dev.akkad.bench.compare.load.BackgroundLoad;
 import dev.akkad.bench.compare.load.GoClients;
-import dev.akkad.bench.compare.probe.MetricsPage;
 import dev.akkad.bench.compare.probe.ProcessorProbe;
+import dev.akkad.bench.compare.probe.Scrape;
 import dev.akkad.bench.compare.process.Cleanup;
 import dev.akkad.bench.compare.process.Cluster;
 import dev.akkad.bench.compare.process.FreePorts;
@@ -194,14 +194,14 @@ public final class BackupRow {
 
     private void sampleLag(Tool backup, String metrics) throws IOException {
         backup.checkRunning("the backup is incomplete");
-        double complete = MetricsPage.value(metrics, COMPLETE_UNTIL);
+        double complete = Scrape.value(metrics, COMPLETE_UNTIL);
         lagSecondsMax = Math.max(lagSecondsMax, System.currentTimeMillis() / 1e3 - complete);
     }
 
     /** A backup asks for the compact revision once a second, and records it with the changes that follow. */
     private void awaitCompactionStored(Tool backup, String metrics) throws IOException, InterruptedException {
         double now = System.currentTimeMillis() / 1e3;
-        backup.await("asking the cluster again", () -> MetricsPage.value(metrics, COMPLETE_UNTIL) > now);
+        backup.await("asking the cluster again", () -> Scrape.value(metrics, COMPLETE_UNTIL) > now);
         load.fill(0, 1);
         awaitStored(backup, metrics);
     }
@@ -210,7 +210,7 @@ public final class BackupRow {
         long revision = Members.revision(leader);
         backup.await(
                 "storing revision " + revision,
-                () -> (long) MetricsPage.value(metrics, "akkad_backup_revision") >= revision);
+                () -> (long) Scrape.value(metrics, "akkad_backup_revision") >= revision);
     }
 
     private static long snapshots(Tool backup) throws IOException {

@@ -1,7 +1,7 @@
 package dev.akkad.bench.compare.rows;
 
 import dev.akkad.bench.BenchException;
-import dev.akkad.bench.compare.probe.MetricsPage;
+import dev.akkad.bench.compare.probe.Scrape;
 import dev.akkad.bench.compare.process.Cluster;
 import dev.akkad.bench.compare.report.Figure;
 import dev.akkad.bench.compare.trial.Options;
@@ -112,7 +112,7 @@ public final class PairRows {
                     throw new BenchException("the pair does not become healthy");
                 }
                 TimeUnit.SECONDS.sleep(1);
-            } while (MetricsPage.value(url, "akkad_pair_state{state=\"healthy\"}") != 1);
+            } while (Scrape.value(url, "akkad_pair_state", "state=\"healthy\"") != 1);
         }
     }
 }
