@@ -3,6 +3,7 @@ package dev.akkad;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameStartingWith;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
@@ -159,13 +160,15 @@ final class ArchitectureTest {
     }
 
     @ArchTest
-    static final ArchRule THE_CORE_KNOWS_ONLY_PLAIN_JAVA = classes()
+    static final ArchRule THE_CORE_KNOWS_ONLY_PLAIN_JAVA_AND_TWO_PARSERS = classes()
             .that(PURE)
             .should()
             .onlyDependOnClassesThat(
                     PURE.or(resideInAnyPackage("java.lang", "java.lang.annotation", "java.lang.invoke"))
                             .or(resideInAnyPackage("java.lang.runtime", "java.util..", "java.nio.charset"))
-                            .or(resideInAnyPackage("org.jspecify..")))
+                            .or(resideInAnyPackage("org.jspecify.."))
+                            .or(resideInAnyPackage("com.google.protobuf", "com.fasterxml.jackson.core"))
+                            .or(type(IOException.class))) // which those parsers declare also for bytes in memory
             .because("the core must run anywhere, the simulation above all");
 
     @ArchTest

@@ -1,9 +1,12 @@
 package dev.akkad.base;
 
-import java.nio.charset.StandardCharsets;
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.WireFormat;
+import java.io.IOException;
 
 /**
- * Reads the protobuf wire format field by field; the counterpart of {@link ProtoWriter}.
+ * Reads a stored record field by field; the counterpart of {@link ProtoWriter}. Generated messages would copy each
+ * value, and refuse a name that is not UTF-8.
  *
  * <pre>{@code
  * while (reader.next()) {
@@ -18,103 +21,85 @@ import java.nio.charset.StandardCharsets;
  */
 public final class ProtoReader {
     private final Bytes input;
-    private int position;
-    private int field;
-    private int wireType;
+    private final CodedInputStream in;
+    private int tag;
 
     public ProtoReader(Bytes input) {
         this.input = input;
+        this.in = ProtoFields.input(input);
     }
 
     /** Moves to the next field. @return false at the end */
     public boolean next() {
-        if (position >= input.length()) {
-            return false;
+        try {
+            tag = in.readTag();
+        } catch (IOException e) {
+            throw damaged(e);
         }
-        long tag = rawVarint();
-        field = (int) (tag >>> 3);
-        wireType = (int) tag & 7;
-        return true;
+        return tag != 0;
     }
 
     public int field() {
-        return field;
+        return WireFormat.getTagFieldNumber(tag);
     }
 
     /** The number of bytes read so far. */
     public int position() {
-        return position;
+        return in.getTotalBytesRead();
     }
 
     public long varint() {
-        requireWireType(0);
-        return rawVarint();
+        requireWireType(WireFormat.WIRETYPE_VARINT);
+        try {
+            return in.readRawVarint64();
+        } catch (IOException e) {
+            throw damaged(e);
+        }
     }
 
     public Bytes bytes() {
-        int length = length();
-        position += length;
-        return input.copyOfRange(position - length, position);
+        return input.copyOfRange(skipContent(), position());
     }
 
     /** Like {@link #bytes}, as a {@link Bytes#slice} of the input. */
     public Bytes slice() {
-        int length = length();
-        position += length;
-        return input.slice(position - length, position);
+        return input.slice(skipContent(), position());
     }
 
     public String string() {
-        int length = length();
-        String value = new String(input.unsafeBacking(), input.offset() + position, length, StandardCharsets.UTF_8);
-        position += length;
-        return value;
+        return slice().utf8();
     }
 
     public void skip() {
-        switch (wireType) {
-            case 0 -> rawVarint();
-            case 1 -> advance(Long.BYTES);
-            case 2 -> advance(length());
-            case 5 -> advance(Integer.BYTES);
-            default -> throw new IllegalArgumentException("wire type: " + wireType + " (expected: 0, 1, 2 or 5)");
+        try {
+            in.skipField(tag);
+        } catch (IOException e) {
+            throw damaged(e);
         }
     }
 
-    private int length() {
-        requireWireType(2);
-        long length = rawVarint();
-        if (length < 0 || length > input.length() - position) {
-            throw new IllegalArgumentException("length of field " + field + ": " + length + " (too long)");
+    /** Moves past a length-delimited field, and returns where its content began. */
+    private int skipContent() {
+        requireWireType(WireFormat.WIRETYPE_LENGTH_DELIMITED);
+        try {
+            int length = in.readRawVarint32();
+            in.skipRawBytes(length);
+            return position() - length;
+        } catch (IOException e) {
+            throw damaged(e);
         }
-        return (int) length;
     }
 
     /** Not {@link Checks#require}, which would allocate its arguments for every field. */
     private void requireWireType(int expected) {
+        int wireType = WireFormat.getTagWireType(tag);
         if (wireType != expected) {
             throw new IllegalArgumentException(
-                    "wire type of field " + field + ": " + wireType + " (expected: " + expected + ")");
+                    "wire type of field " + field() + ": " + wireType + " (expected: " + expected + ")");
         }
     }
 
-    private void advance(int bytes) {
-        Checks.require(bytes <= input.length() - position, "field %d is cut off", field);
-        position += bytes;
-    }
-
-    private long rawVarint() {
-        long value = 0;
-        for (int shift = 0; shift < Long.SIZE; shift += 7) {
-            if (position == input.length()) { // not Checks.require, which would box the position of every byte
-                throw new IllegalArgumentException("a varint is cut off at " + position);
-            }
-            byte b = (byte) input.at(position++);
-            value |= (long) (b & 0x7f) << shift;
-            if (b >= 0) {
-                return value;
-            }
-        }
-        throw new IllegalArgumentException("varint at " + position + " (expected: at most 10 bytes)");
+    private IllegalArgumentException damaged(IOException cause) {
+        return new IllegalArgumentException("damaged record at byte " + position() + ": " + cause.getMessage(), cause);
     }
 }

@@ -1,5 +1,6 @@
 package dev.akkad.bench;
 
+import dev.akkad.base.ProtoReader;
 import dev.akkad.machine.wire.GrpcCode;
 import dev.akkad.tools.client.Connection;
 import dev.akkad.tools.client.Exchange;
@@ -20,8 +21,6 @@ final class KeepAliveStream extends Exchange {
     private final LongObjectHashMap<Lease> leases = new LongObjectHashMap<>();
     /** Leases whose keep-alive is not written yet, in order. */
     private final ArrayDeque<Lease> unsent = new ArrayDeque<>();
-
-    private final FieldCursor cursor = new FieldCursor();
 
     KeepAliveStream(Connection connection, Lane lane) {
         this.connection = connection;
@@ -96,12 +95,11 @@ final class KeepAliveStream extends Exchange {
     protected void message(ByteBuf buffer, int length) {
         long id = 0;
         long ttlSeconds = 0;
-        cursor.over(buffer, buffer.readerIndex(), buffer.readerIndex() + length);
-        while (cursor.next()) {
-            if (cursor.number == ID) {
-                id = cursor.value;
-            } else if (cursor.number == TTL) {
-                ttlSeconds = cursor.value;
+        for (ProtoReader response = Responses.fields(buffer, length); response.next(); ) {
+            switch (response.field()) {
+                case ID -> id = response.varint();
+                case TTL -> ttlSeconds = response.varint();
+                default -> response.skip();
             }
         }
         Lease lease = leases.get(id);

@@ -1,5 +1,6 @@
 package dev.akkad.bench;
 
+import dev.akkad.base.ProtoReader;
 import dev.akkad.machine.wire.GrpcCode;
 import dev.akkad.machine.wire.pb.etcdserverpb.WatchCreateRequest;
 import dev.akkad.machine.wire.pb.etcdserverpb.WatchProgressRequest;
@@ -25,7 +26,6 @@ final class MixWatches extends Exchange {
     private final Lane lane;
     private final ArrayDeque<byte[]> unsent = new ArrayDeque<>();
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
-    private final FieldCursor response = new FieldCursor();
     private int uncreated;
     private boolean over;
 
@@ -82,12 +82,19 @@ final class MixWatches extends Exchange {
 
     @Override
     protected void message(ByteBuf buffer, int length) {
-        response.over(buffer, buffer.readerIndex(), buffer.readerIndex() + length);
-        while (response.next()) {
-            if (response.number == RESPONSE_CANCELED && response.value != 0) {
-                lost(GrpcCode.CANCELLED, "a watch was canceled");
-            } else if (response.number == RESPONSE_CREATED && response.value != 0 && --uncreated == 0) {
-                ready.complete(null);
+        for (ProtoReader response = Responses.fields(buffer, length); response.next(); ) {
+            switch (response.field()) {
+                case RESPONSE_CANCELED -> {
+                    if (response.varint() != 0) {
+                        lost(GrpcCode.CANCELLED, "a watch was canceled");
+                    }
+                }
+                case RESPONSE_CREATED -> {
+                    if (response.varint() != 0 && --uncreated == 0) {
+                        ready.complete(null);
+                    }
+                }
+                default -> response.skip();
             }
         }
     }

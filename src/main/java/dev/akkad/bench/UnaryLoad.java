@@ -1,6 +1,7 @@
 package dev.akkad.bench;
 
 import com.google.protobuf.ByteString;
+import dev.akkad.base.ProtoReader;
 import dev.akkad.machine.wire.pb.etcdserverpb.Compare;
 import dev.akkad.machine.wire.pb.etcdserverpb.PutRequest;
 import dev.akkad.machine.wire.pb.etcdserverpb.RangeRequest;
@@ -128,7 +129,6 @@ public final class UnaryLoad implements Workload {
     private final class Requests implements UnaryClient.Calls {
         private final Lane lane;
         private final Template own = template.copy();
-        private final FieldCursor cursor = new FieldCursor();
 
         private Requests(Lane lane) {
             this.lane = lane;
@@ -156,9 +156,8 @@ public final class UnaryLoad implements Workload {
             if (!wantsKeys) {
                 return true;
             }
-            cursor.over(buffer, buffer.readerIndex(), buffer.readerIndex() + length);
-            while (cursor.next()) {
-                if (cursor.number == RANGE_RESPONSE_KVS) {
+            for (ProtoReader response = Responses.fields(buffer, length); response.next(); response.skip()) {
+                if (response.field() == RANGE_RESPONSE_KVS) {
                     return true;
                 }
             }

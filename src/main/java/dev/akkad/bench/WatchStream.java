@@ -1,10 +1,13 @@
 package dev.akkad.bench;
 
+import dev.akkad.base.Bytes;
+import dev.akkad.base.ProtoReader;
 import dev.akkad.machine.wire.GrpcCode;
 import dev.akkad.tools.client.Connection;
 import dev.akkad.tools.client.Exchange;
 import dev.akkad.tools.client.Rpcs.WatchCalls;
 import io.netty.buffer.ByteBuf;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -21,9 +24,6 @@ final class WatchStream extends Exchange {
     private final Lane lane;
     private final List<WatchClient> clients;
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
-    private final FieldCursor response = new FieldCursor();
-    private final FieldCursor event = new FieldCursor();
-    private final FieldCursor keyValue = new FieldCursor();
     private int created;
 
     /** @param clients by the number in their stamps */
@@ -68,44 +68,39 @@ final class WatchStream extends Exchange {
     @Override
     protected void message(ByteBuf buffer, int length) {
         long nowNanos = System.nanoTime();
-        response.over(buffer, buffer.readerIndex(), buffer.readerIndex() + length);
-        while (response.next()) {
-            switch (response.number) {
+        for (ProtoReader response = Responses.fields(buffer, length); response.next(); ) {
+            switch (response.field()) {
                 case RESPONSE_CREATED -> {
-                    if (response.value != 0 && ++created == watchers) {
+                    if (response.varint() != 0 && ++created == watchers) {
                         ready.complete(null);
                     }
                 }
                 case RESPONSE_CANCELED -> {
-                    if (response.value != 0) {
+                    if (response.varint() != 0) {
                         lost(GrpcCode.CANCELLED, "a watch was canceled");
                     }
                 }
-                case RESPONSE_EVENTS -> event(buffer, nowNanos);
-                default -> {}
+                case RESPONSE_EVENTS -> stamp(field(field(response.slice(), EVENT_KV), KV_VALUE), nowNanos);
+                default -> response.skip();
             }
         }
     }
 
-    private void event(ByteBuf buffer, long nowNanos) {
-        event.over(buffer, response.from, response.to);
-        while (event.next()) {
-            if (event.number == EVENT_KV) {
-                keyValue.over(buffer, event.from, event.to);
-                while (keyValue.next()) {
-                    if (keyValue.number == KV_VALUE) {
-                        stamp(buffer, keyValue.from, keyValue.to, nowNanos);
-                    }
-                }
+    private static Bytes field(Bytes message, int number) {
+        for (ProtoReader in = new ProtoReader(message); in.next(); in.skip()) {
+            if (in.field() == number) {
+                return in.slice();
             }
         }
+        return Bytes.EMPTY;
     }
 
     /** Ignores values without a valid stamp: another program wrote them. */
-    private void stamp(ByteBuf buffer, int from, int to, long nowNanos) {
-        int number = to - from < Template.STAMP_BYTES ? -1 : buffer.getInt(from);
+    private void stamp(Bytes value, long nowNanos) {
+        ByteBuffer stamp = ByteBuffer.wrap(value.unsafeBacking(), value.offset(), value.length());
+        int number = stamp.remaining() < Template.STAMP_BYTES ? -1 : stamp.getInt();
         if (number >= 0 && number < clients.size()) {
-            clients.get(number).event(buffer.getLong(from + Integer.BYTES), nowNanos);
+            clients.get(number).event(stamp.getLong(), nowNanos);
         }
     }
 

@@ -2,6 +2,7 @@ package dev.akkad.machine;
 
 import static dev.akkad.machine.MachineKit.b;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.base.Bytes;
@@ -20,6 +21,8 @@ import dev.akkad.machine.request.Response;
 import dev.akkad.machine.storage.MachineStore.Bucket;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MembersTest {
     private static final long HIGH_ID = 0x8e9e05c52164694dL;
@@ -68,6 +71,17 @@ class MembersTest {
                 b(" { \"x\" : {\"y\":[1,null,true,\"\\u0041\"],\"z\":{}}, \"clientURLs\": null, \"isLearner\": true,"
                         + " \"peerURLs\" : [ ] , \"name\":\"a\\/b\" , \"id\" : 7 } ");
         assertThat(MemberJson.decode(json)).isEqualTo(new MemberRecord(7, "a/b", List.of(), List.of(), true));
+    }
+
+    @Test
+    void anIdBeyondTheSignedRangeIsRead() {
+        assertThat(MemberJson.decode(b("{\"id\":18446744073709551615}")).id()).isEqualTo(-1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "[]", "{\"id\":7", "{\"name\":7}", "{\"peerURLs\":[[]]}", "{\"isLearner\":1}"})
+    void aDamagedRecordIsRefused(String json) {
+        assertThatIllegalArgumentException().isThrownBy(() -> MemberJson.decode(b(json)));
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.akkad.machine.mvcc;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.base.ProtoFields;
 import dev.akkad.base.ProtoReader;
 import dev.akkad.base.ProtoWriter;
 import java.util.Arrays;
@@ -34,12 +35,12 @@ public final class KeyValueCodec {
 
     /** The value of {@code kv} as a slice of {@code encoded}, which is {@link #encode}'s result for it. */
     static Bytes valueIn(Bytes encoded, KeyValue kv) {
-        int end = encoded.length() - ProtoWriter.varintSize(LEASE, kv.lease());
+        int end = encoded.length() - ProtoFields.int64Size(LEASE, kv.lease());
         return encoded.slice(end - kv.value().length(), end);
     }
 
     public static Bytes encodeTombstone(Bytes key) {
-        return new ProtoWriter(ProtoWriter.bytesSize(KEY, key)).bytes(KEY, key).toBytes();
+        return new ProtoWriter(ProtoFields.bytesSize(KEY, key)).bytes(KEY, key).toBytes();
     }
 
     /** Reverses {@link #encodeTombstone}; null for any other bytes. */
@@ -59,17 +60,17 @@ public final class KeyValueCodec {
 
     /** The length of {@link #encode}'s result, which is also the size in a response without framing. */
     public static int encodedSize(KeyValue kv) {
-        return ProtoWriter.bytesSize(KEY, kv.key())
-                + ProtoWriter.varintSize(CREATE_REVISION, kv.createRevision())
-                + ProtoWriter.varintSize(MOD_REVISION, kv.modRevision())
-                + ProtoWriter.varintSize(VERSION, kv.version())
-                + ProtoWriter.bytesSize(VALUE, kv.value())
-                + ProtoWriter.varintSize(LEASE, kv.lease());
+        return ProtoFields.bytesSize(KEY, kv.key())
+                + ProtoFields.int64Size(CREATE_REVISION, kv.createRevision())
+                + ProtoFields.int64Size(MOD_REVISION, kv.modRevision())
+                + ProtoFields.int64Size(VERSION, kv.version())
+                + ProtoFields.bytesSize(VALUE, kv.value())
+                + ProtoFields.int64Size(LEASE, kv.lease());
     }
 
     /** What an encoding of this length takes in a response's list, with its tag and its length. */
     public static int listedSize(int encodedSize) {
-        return ProtoWriter.varintSize(KEY, encodedSize) + encodedSize;
+        return ProtoFields.int64Size(KEY, encodedSize) + encodedSize;
     }
 
     /** Throws {@link IllegalArgumentException} if the bytes are malformed. */

@@ -1,6 +1,9 @@
 package dev.akkad.machine.request;
 
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
 import dev.akkad.base.Bytes;
+import java.io.IOException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -60,15 +63,17 @@ public record Downgrade(boolean enabled, String targetVersion) {
     }
 
     public static Downgrade decode(Bytes encoded) {
-        JsonReader reader = new JsonReader(encoded.utf8());
+        return JsonRecord.read(encoded, Downgrade::read);
+    }
+
+    private static Downgrade read(JsonParser in) throws IOException {
         String target = "";
         boolean enabled = false;
-        reader.beginObject();
-        while (reader.hasNextInObject()) {
-            switch (reader.name()) {
-                case "target-version" -> target = reader.string();
-                case "enabled" -> enabled = reader.bool();
-                default -> reader.skipValue();
+        while (in.nextValue() != JsonToken.END_OBJECT) {
+            switch (in.currentName()) {
+                case "target-version" -> target = JsonRecord.string(in);
+                case "enabled" -> enabled = in.getBooleanValue();
+                default -> in.skipChildren();
             }
         }
         return new Downgrade(enabled, target);

@@ -1,7 +1,11 @@
 package dev.akkad.machine.request;
 
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
 import dev.akkad.base.Bytes;
+import dev.akkad.base.Checks;
 import dev.akkad.base.JsonStrings;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -28,35 +32,37 @@ public final class MemberJson {
     }
 
     public static MemberRecord decode(Bytes encoded) {
-        JsonReader reader = new JsonReader(encoded.utf8());
+        return JsonRecord.read(encoded, MemberJson::member);
+    }
+
+    private static MemberRecord member(JsonParser in) throws IOException {
         long id = 0;
         String name = "";
         List<String> peerUrls = List.of();
         List<String> clientUrls = List.of();
         boolean learner = false;
-        reader.beginObject();
-        while (reader.hasNextInObject()) {
-            String field = reader.name();
-            switch (field) {
-                case "id" -> id = Long.parseUnsignedLong(reader.number());
-                case "name" -> name = reader.string();
-                case "peerURLs" -> peerUrls = strings(reader);
-                case "clientURLs" -> clientUrls = strings(reader);
-                case "isLearner" -> learner = reader.bool();
-                default -> reader.skipValue();
+        while (in.nextValue() != JsonToken.END_OBJECT) {
+            switch (in.currentName()) {
+                case "id" -> id = Long.parseUnsignedLong(in.getText());
+                case "name" -> name = JsonRecord.string(in);
+                case "peerURLs" -> peerUrls = strings(in);
+                case "clientURLs" -> clientUrls = strings(in);
+                case "isLearner" -> learner = in.getBooleanValue();
+                default -> in.skipChildren();
             }
         }
         return new MemberRecord(id, name, peerUrls, clientUrls, learner);
     }
 
-    private static List<String> strings(JsonReader reader) {
-        List<String> strings = new ArrayList<>();
-        if (reader.skipNull()) {
-            return strings;
+    /** Go writes {@code null} for a list that was never set. */
+    private static List<String> strings(JsonParser in) throws IOException {
+        if (in.hasToken(JsonToken.VALUE_NULL)) {
+            return List.of();
         }
-        reader.beginArray();
-        while (reader.hasNextInArray()) {
-            strings.add(reader.string());
+        Checks.require(in.isExpectedStartArrayToken(), "%s (expected: a list)", in.getText());
+        List<String> strings = new ArrayList<>();
+        while (in.nextToken() != JsonToken.END_ARRAY) {
+            strings.add(JsonRecord.string(in));
         }
         return strings;
     }

@@ -1,5 +1,6 @@
 package dev.akkad.machine.wire;
 
+import dev.akkad.base.ProtoFields;
 import dev.akkad.machine.mvcc.KeyValue;
 import dev.akkad.machine.mvcc.KeyValueCodec;
 import dev.akkad.machine.request.Response;
@@ -28,11 +29,11 @@ public final class AnswerSize {
         }
         if (response instanceof Response.DeleteRange delete) {
             return header(header)
-                    + WireFields.int64Size(DeleteRangeResponse.DELETED_FIELD_NUMBER, delete.deleted())
+                    + ProtoFields.int64Size(DeleteRangeResponse.DELETED_FIELD_NUMBER, delete.deleted())
                     + kvs(DeleteRangeResponse.PREV_KVS_FIELD_NUMBER, delete.prevKvs());
         }
         if (response instanceof Response.Txn txn) {
-            long size = header(header) + WireFields.boolSize(TxnResponse.SUCCEEDED_FIELD_NUMBER, txn.succeeded());
+            long size = header(header) + ProtoFields.boolSize(TxnResponse.SUCCEEDED_FIELD_NUMBER, txn.succeeded());
             for (Response inner : txn.responses()) {
                 boolean isTxn = inner instanceof Response.Txn;
                 long op = size(isTxn ? ResponseHeader.getDefaultInstance() : Responses.inner(inner), inner);
@@ -61,7 +62,7 @@ public final class AnswerSize {
 
     /** Assumes a one-byte tag, which all these fields have. */
     private static long message(int field, long size) {
-        return WireFields.messageSize(field, 0) - 1 + lengthSize(size) + size;
+        return ProtoFields.messageSize(field, 0) - 1 + lengthSize(size) + size;
     }
 
     private static int lengthSize(long length) {

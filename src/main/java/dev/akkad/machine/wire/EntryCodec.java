@@ -5,6 +5,7 @@ import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.WireFormat;
 import dev.akkad.base.Bytes;
+import dev.akkad.base.ProtoFields;
 import dev.akkad.machine.request.AuthRequest;
 import dev.akkad.machine.request.Downgrade;
 import dev.akkad.machine.request.NewerProtocolException;
@@ -63,14 +64,14 @@ public final class EntryCodec {
 
     private static Bytes encodePut(long requestId, Request.Put put) {
         int putSize = PutWire.size(put);
-        int headerSize = WireFields.int64Size(ID, requestId);
-        byte[] payload = new byte[WireFields.messageSize(PUT, putSize) + WireFields.messageSize(HEADER, headerSize)];
+        int headerSize = ProtoFields.int64Size(ID, requestId);
+        byte[] payload = new byte[ProtoFields.messageSize(PUT, putSize) + ProtoFields.messageSize(HEADER, headerSize)];
         CodedOutputStream out = CodedOutputStream.newInstance(payload);
         try {
-            WireFields.messageStart(out, PUT, putSize);
+            ProtoFields.messageStart(out, PUT, putSize);
             PutWire.write(out, put);
-            WireFields.messageStart(out, HEADER, headerSize);
-            WireFields.int64(out, ID, requestId);
+            ProtoFields.messageStart(out, HEADER, headerSize);
+            ProtoFields.int64(out, ID, requestId);
         } catch (IOException e) {
             throw new UncheckedIOException("an array has no I/O", e);
         }
@@ -95,7 +96,7 @@ public final class EntryCodec {
     /** Extracts only the request id of an entry, 0 = none. */
     public static long requestId(Bytes payload) {
         try {
-            CodedInputStream in = WireFields.input(payload);
+            CodedInputStream in = ProtoFields.input(payload);
             for (int tag; (tag = in.readTag()) != 0; ) {
                 if (WireFormat.getTagFieldNumber(tag) == HEADER) {
                     return RequestHeader.parseFrom(in.readByteArray()).getID();
@@ -123,10 +124,10 @@ public final class EntryCodec {
 
     /** The lease that an entry revokes, 0 = none; far cheaper than {@link #decode}. */
     public static long revokedLease(Bytes payload) {
-        CodedInputStream in = WireFields.input(payload);
+        CodedInputStream in = ProtoFields.input(payload);
         try {
             for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
-                if (tag == WireFields.tag(REVOKE, WireFormat.WIRETYPE_LENGTH_DELIMITED)) {
+                if (tag == ProtoFields.tag(REVOKE, WireFormat.WIRETYPE_LENGTH_DELIMITED)) {
                     return LeaseRevokeRequest.parseFrom(in.readByteArray()).getID();
                 }
                 in.skipField(tag);
@@ -144,8 +145,8 @@ public final class EntryCodec {
 
     /** Null when the entry is not exactly what {@link #encodePut} writes. */
     private static @Nullable Decoded decodePut(Bytes payload) throws IOException {
-        CodedInputStream in = WireFields.input(payload);
-        if (in.readTag() != WireFields.tag(PUT, WireFormat.WIRETYPE_LENGTH_DELIMITED)) {
+        CodedInputStream in = ProtoFields.input(payload);
+        if (in.readTag() != ProtoFields.tag(PUT, WireFormat.WIRETYPE_LENGTH_DELIMITED)) {
             return null;
         }
         int length = in.readRawVarint32();
@@ -153,13 +154,13 @@ public final class EntryCodec {
         Request.Put put = PutWire.read(in, payload);
         in.popLimit(outer);
         if (PutWire.size(put) != length
-                || in.readTag() != WireFields.tag(HEADER, WireFormat.WIRETYPE_LENGTH_DELIMITED)) {
+                || in.readTag() != ProtoFields.tag(HEADER, WireFormat.WIRETYPE_LENGTH_DELIMITED)) {
             return null;
         }
         int afterHeader = in.readRawVarint32() + in.getTotalBytesRead();
         long requestId = 0;
         if (in.getTotalBytesRead() < afterHeader) {
-            if (in.readTag() != WireFields.tag(ID, WireFormat.WIRETYPE_VARINT)) {
+            if (in.readTag() != ProtoFields.tag(ID, WireFormat.WIRETYPE_VARINT)) {
                 return null;
             }
             requestId = in.readInt64();

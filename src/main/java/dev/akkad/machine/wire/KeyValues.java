@@ -1,6 +1,7 @@
 package dev.akkad.machine.wire;
 
 import com.google.protobuf.CodedOutputStream;
+import dev.akkad.base.ProtoFields;
 import dev.akkad.machine.mvcc.KeyValue;
 import java.io.IOException;
 
@@ -28,11 +29,11 @@ public final class KeyValues {
 
     /** Writes the same bytes as {@code KeyValueCodec.encode}, without copying the value first. */
     static void write(CodedOutputStream out, KeyValue kv) throws IOException {
-        WireFields.bytes(out, KEY, kv.key());
-        WireFields.int64(out, CREATE_REVISION, kv.createRevision());
-        WireFields.int64(out, MOD_REVISION, kv.modRevision());
-        WireFields.int64(out, VERSION, kv.version());
-        WireFields.bytes(out, VALUE, kv.value());
-        WireFields.int64(out, LEASE, kv.lease());
+        ProtoFields.bytes(out, KEY, kv.key());
+        ProtoFields.int64(out, CREATE_REVISION, kv.createRevision());
+        ProtoFields.int64(out, MOD_REVISION, kv.modRevision());
+        ProtoFields.int64(out, VERSION, kv.version());
+        ProtoFields.bytes(out, VALUE, kv.value());
+        ProtoFields.int64(out, LEASE, kv.lease());
     }
 }

@@ -4,6 +4,7 @@ import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.WireFormat;
 import dev.akkad.base.Bytes;
+import dev.akkad.base.ProtoFields;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.wire.pb.etcdserverpb.PutRequest;
 import java.io.IOException;
@@ -20,21 +21,21 @@ final class PutWire {
     private PutWire() {}
 
     static int size(Request.Put put) {
-        return WireFields.bytesSize(KEY, put.key())
-                + WireFields.bytesSize(VALUE, put.value())
-                + WireFields.int64Size(LEASE, put.lease())
-                + WireFields.boolSize(PREV_KV, put.prevKv())
-                + WireFields.boolSize(IGNORE_VALUE, put.ignoreValue())
-                + WireFields.boolSize(IGNORE_LEASE, put.ignoreLease());
+        return ProtoFields.bytesSize(KEY, put.key())
+                + ProtoFields.bytesSize(VALUE, put.value())
+                + ProtoFields.int64Size(LEASE, put.lease())
+                + ProtoFields.boolSize(PREV_KV, put.prevKv())
+                + ProtoFields.boolSize(IGNORE_VALUE, put.ignoreValue())
+                + ProtoFields.boolSize(IGNORE_LEASE, put.ignoreLease());
     }
 
     static void write(CodedOutputStream out, Request.Put put) throws IOException {
-        WireFields.bytes(out, KEY, put.key());
-        WireFields.bytes(out, VALUE, put.value());
-        WireFields.int64(out, LEASE, put.lease());
-        WireFields.bool(out, PREV_KV, put.prevKv());
-        WireFields.bool(out, IGNORE_VALUE, put.ignoreValue());
-        WireFields.bool(out, IGNORE_LEASE, put.ignoreLease());
+        ProtoFields.bytes(out, KEY, put.key());
+        ProtoFields.bytes(out, VALUE, put.value());
+        ProtoFields.int64(out, LEASE, put.lease());
+        ProtoFields.bool(out, PREV_KV, put.prevKv());
+        ProtoFields.bool(out, IGNORE_VALUE, put.ignoreValue());
+        ProtoFields.bool(out, IGNORE_LEASE, put.ignoreLease());
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.akkad.machine.wire;
 
 import com.google.protobuf.CodedOutputStream;
+import dev.akkad.base.ProtoFields;
 import dev.akkad.machine.mvcc.KeyValue;
 import dev.akkad.machine.mvcc.KeyValueCodec;
 import dev.akkad.machine.mvcc.StoredKeyValues;
@@ -41,7 +42,7 @@ public final class RangeWriter {
         this.missingKeys = range.parts().keys();
         long total = range.parts().bytes() + headSize() + tailSize();
         for (int i = 0; i < kvs.size(); i++) {
-            total += WireFields.messageSize(KVS, size(i));
+            total += ProtoFields.messageSize(KVS, size(i));
         }
         this.size = total;
     }
@@ -74,7 +75,7 @@ public final class RangeWriter {
         int pieceSize = headerWritten ? 0 : headSize();
         end = next;
         while (end < kvs.size()) {
-            int kvSize = WireFields.messageSize(KVS, size(end));
+            int kvSize = ProtoFields.messageSize(KVS, size(end));
             if (end > next && pieceSize + kvSize > bytesMax) {
                 break;
             }
@@ -94,15 +95,15 @@ public final class RangeWriter {
             out.writeMessage(RangeResponse.HEADER_FIELD_NUMBER, header);
         }
         for (int i = next; i < end; i++) {
-            WireFields.messageStart(out, KVS, size(i));
+            ProtoFields.messageStart(out, KVS, size(i));
             write(out, i);
         }
         headerWritten = true;
         finished = isLast();
         next = end;
         if (finished) {
-            WireFields.bool(out, RangeResponse.MORE_FIELD_NUMBER, range.more());
-            WireFields.int64(out, RangeResponse.COUNT_FIELD_NUMBER, range.count());
+            ProtoFields.bool(out, RangeResponse.MORE_FIELD_NUMBER, range.more());
+            ProtoFields.int64(out, RangeResponse.COUNT_FIELD_NUMBER, range.count());
         }
     }
 
@@ -123,11 +124,11 @@ public final class RangeWriter {
     }
 
     private int headSize() {
-        return WireFields.messageSize(RangeResponse.HEADER_FIELD_NUMBER, header.getSerializedSize());
+        return ProtoFields.messageSize(RangeResponse.HEADER_FIELD_NUMBER, header.getSerializedSize());
     }
 
     private int tailSize() {
-        return WireFields.boolSize(RangeResponse.MORE_FIELD_NUMBER, range.more())
-                + WireFields.int64Size(RangeResponse.COUNT_FIELD_NUMBER, range.count());
+        return ProtoFields.boolSize(RangeResponse.MORE_FIELD_NUMBER, range.more())
+                + ProtoFields.int64Size(RangeResponse.COUNT_FIELD_NUMBER, range.count());
     }
 }

@@ -1,6 +1,7 @@
 package dev.akkad.machine.wire;
 
 import com.google.protobuf.CodedOutputStream;
+import dev.akkad.base.ProtoFields;
 import dev.akkad.machine.mvcc.Event;
 import dev.akkad.machine.mvcc.KeyValue;
 import dev.akkad.machine.mvcc.KeyValueCodec;
@@ -19,47 +20,47 @@ public final class WatchWire {
     private WatchWire() {}
 
     public static int headerSize(Origin origin, long revision) {
-        return WireFields.messageSize(WatchResponse.HEADER_FIELD_NUMBER, contentSize(origin, revision));
+        return ProtoFields.messageSize(WatchResponse.HEADER_FIELD_NUMBER, contentSize(origin, revision));
     }
 
     public static void header(CodedOutputStream out, Origin origin, long revision) throws IOException {
-        WireFields.messageStart(out, WatchResponse.HEADER_FIELD_NUMBER, contentSize(origin, revision));
-        WireFields.int64(out, ResponseHeader.CLUSTER_ID_FIELD_NUMBER, origin.clusterId());
-        WireFields.int64(out, ResponseHeader.MEMBER_ID_FIELD_NUMBER, origin.memberId());
-        WireFields.int64(out, ResponseHeader.REVISION_FIELD_NUMBER, revision);
-        WireFields.int64(out, ResponseHeader.RAFT_TERM_FIELD_NUMBER, origin.raftTerm());
+        ProtoFields.messageStart(out, WatchResponse.HEADER_FIELD_NUMBER, contentSize(origin, revision));
+        ProtoFields.int64(out, ResponseHeader.CLUSTER_ID_FIELD_NUMBER, origin.clusterId());
+        ProtoFields.int64(out, ResponseHeader.MEMBER_ID_FIELD_NUMBER, origin.memberId());
+        ProtoFields.int64(out, ResponseHeader.REVISION_FIELD_NUMBER, revision);
+        ProtoFields.int64(out, ResponseHeader.RAFT_TERM_FIELD_NUMBER, origin.raftTerm());
     }
 
     public static int marksSize(long watchId, boolean created, boolean fragment) {
-        return WireFields.int64Size(WatchResponse.WATCH_ID_FIELD_NUMBER, watchId)
-                + WireFields.boolSize(WatchResponse.CREATED_FIELD_NUMBER, created)
-                + WireFields.boolSize(WatchResponse.FRAGMENT_FIELD_NUMBER, fragment);
+        return ProtoFields.int64Size(WatchResponse.WATCH_ID_FIELD_NUMBER, watchId)
+                + ProtoFields.boolSize(WatchResponse.CREATED_FIELD_NUMBER, created)
+                + ProtoFields.boolSize(WatchResponse.FRAGMENT_FIELD_NUMBER, fragment);
     }
 
     /** The fields between header and events, for a watch that is not cancelled. */
     public static void marks(CodedOutputStream out, long watchId, boolean created, boolean fragment)
             throws IOException {
-        WireFields.int64(out, WatchResponse.WATCH_ID_FIELD_NUMBER, watchId);
-        WireFields.bool(out, WatchResponse.CREATED_FIELD_NUMBER, created);
-        WireFields.bool(out, WatchResponse.FRAGMENT_FIELD_NUMBER, fragment);
+        ProtoFields.int64(out, WatchResponse.WATCH_ID_FIELD_NUMBER, watchId);
+        ProtoFields.bool(out, WatchResponse.CREATED_FIELD_NUMBER, created);
+        ProtoFields.bool(out, WatchResponse.FRAGMENT_FIELD_NUMBER, fragment);
     }
 
     public static int eventSize(Event event, @Nullable KeyValue prevKv) {
-        return WireFields.messageSize(WatchResponse.EVENTS_FIELD_NUMBER, contentSize(event, prevKv));
+        return ProtoFields.messageSize(WatchResponse.EVENTS_FIELD_NUMBER, contentSize(event, prevKv));
     }
 
     /** @param prevKvBytes its encoded length; 0 = none */
     public static int eventSize(Event event, int prevKvBytes) {
-        int prevKv = prevKvBytes == 0 ? 0 : WireFields.messageSize(PREV_KV, prevKvBytes);
-        return WireFields.messageSize(WatchResponse.EVENTS_FIELD_NUMBER, contentSize(event, null) + prevKv);
+        int prevKv = prevKvBytes == 0 ? 0 : ProtoFields.messageSize(PREV_KV, prevKvBytes);
+        return ProtoFields.messageSize(WatchResponse.EVENTS_FIELD_NUMBER, contentSize(event, null) + prevKv);
     }
 
     /** Writes {@link #eventSize} bytes. */
     public static void event(byte[] target, int at, Event event, @Nullable KeyValue prevKv) {
         CodedOutputStream out = CodedOutputStream.newInstance(target, at, target.length - at);
         try {
-            WireFields.messageStart(out, WatchResponse.EVENTS_FIELD_NUMBER, contentSize(event, prevKv));
-            WireFields.int64(out, TYPE, type(event));
+            ProtoFields.messageStart(out, WatchResponse.EVENTS_FIELD_NUMBER, contentSize(event, prevKv));
+            ProtoFields.int64(out, TYPE, type(event));
             keyValue(out, KV, event.kv());
             if (prevKv != null) {
                 keyValue(out, PREV_KV, prevKv);
@@ -70,21 +71,21 @@ public final class WatchWire {
     }
 
     private static void keyValue(CodedOutputStream out, int field, KeyValue kv) throws IOException {
-        WireFields.messageStart(out, field, KeyValueCodec.encodedSize(kv));
+        ProtoFields.messageStart(out, field, KeyValueCodec.encodedSize(kv));
         KeyValues.write(out, kv);
     }
 
     private static int contentSize(Origin origin, long revision) {
-        return WireFields.int64Size(ResponseHeader.CLUSTER_ID_FIELD_NUMBER, origin.clusterId())
-                + WireFields.int64Size(ResponseHeader.MEMBER_ID_FIELD_NUMBER, origin.memberId())
-                + WireFields.int64Size(ResponseHeader.REVISION_FIELD_NUMBER, revision)
-                + WireFields.int64Size(ResponseHeader.RAFT_TERM_FIELD_NUMBER, origin.raftTerm());
+        return ProtoFields.int64Size(ResponseHeader.CLUSTER_ID_FIELD_NUMBER, origin.clusterId())
+                + ProtoFields.int64Size(ResponseHeader.MEMBER_ID_FIELD_NUMBER, origin.memberId())
+                + ProtoFields.int64Size(ResponseHeader.REVISION_FIELD_NUMBER, revision)
+                + ProtoFields.int64Size(ResponseHeader.RAFT_TERM_FIELD_NUMBER, origin.raftTerm());
     }
 
     private static int contentSize(Event event, @Nullable KeyValue prevKv) {
-        return WireFields.int64Size(TYPE, type(event))
-                + WireFields.messageSize(KV, KeyValueCodec.encodedSize(event.kv()))
-                + (prevKv == null ? 0 : WireFields.messageSize(PREV_KV, KeyValueCodec.encodedSize(prevKv)));
+        return ProtoFields.int64Size(TYPE, type(event))
+                + ProtoFields.messageSize(KV, KeyValueCodec.encodedSize(event.kv()))
+                + (prevKv == null ? 0 : ProtoFields.messageSize(PREV_KV, KeyValueCodec.encodedSize(prevKv)));
     }
 
     private static int type(Event event) {

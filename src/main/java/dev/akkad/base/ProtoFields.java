@@ -1,61 +1,60 @@
-package dev.akkad.machine.wire;
+package dev.akkad.base;
 
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.WireFormat;
-import dev.akkad.base.Bytes;
 import java.io.IOException;
 
-/** Writes single fields by proto3's rules: default values are omitted. */
-final class WireFields {
-    private WireFields() {}
+/** Sizes and writes single fields by proto3's rule, which omits a default value. */
+public final class ProtoFields {
+    private ProtoFields() {}
 
-    static int bytesSize(int field, Bytes value) {
+    public static int bytesSize(int field, Bytes value) {
         return value.isEmpty() ? 0 : messageSize(field, value.length());
     }
 
-    static void bytes(CodedOutputStream out, int field, Bytes value) throws IOException {
+    public static void bytes(CodedOutputStream out, int field, Bytes value) throws IOException {
         if (!value.isEmpty()) {
             out.writeByteArray(field, value.unsafeBacking(), value.offset(), value.length());
         }
     }
 
-    static CodedInputStream input(Bytes message) {
+    public static CodedInputStream input(Bytes message) {
         return CodedInputStream.newInstance(message.unsafeBacking(), message.offset(), message.length());
     }
 
     /** Also fits uint64: both are plain varints of the same 64 bits. */
-    static int int64Size(int field, long value) {
+    public static int int64Size(int field, long value) {
         return value == 0 ? 0 : CodedOutputStream.computeInt64Size(field, value);
     }
 
-    static void int64(CodedOutputStream out, int field, long value) throws IOException {
+    public static void int64(CodedOutputStream out, int field, long value) throws IOException {
         if (value != 0) {
             out.writeInt64(field, value);
         }
     }
 
-    static int boolSize(int field, boolean value) {
+    public static int boolSize(int field, boolean value) {
         return value ? CodedOutputStream.computeBoolSize(field, true) : 0;
     }
 
-    static void bool(CodedOutputStream out, int field, boolean value) throws IOException {
+    public static void bool(CodedOutputStream out, int field, boolean value) throws IOException {
         if (value) {
             out.writeBool(field, true);
         }
     }
 
     /** The size of an embedded message of {@code size} bytes, including its tag and length. */
-    static int messageSize(int field, int size) {
+    public static int messageSize(int field, int size) {
         return CodedOutputStream.computeTagSize(field) + CodedOutputStream.computeUInt32SizeNoTag(size) + size;
     }
 
-    static void messageStart(CodedOutputStream out, int field, int size) throws IOException {
+    public static void messageStart(CodedOutputStream out, int field, int size) throws IOException {
         out.writeTag(field, WireFormat.WIRETYPE_LENGTH_DELIMITED);
         out.writeUInt32NoTag(size);
     }
 
-    static int tag(int field, int wireType) {
+    public static int tag(int field, int wireType) {
         return field << 3 | wireType;
     }
 }
