@@ -2,20 +2,14 @@ package dev.akkad.api.metrics;
 
 import com.sun.management.GarbageCollectionNotificationInfo;
 import com.sun.management.GcInfo;
-import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.UnixOperatingSystemMXBean;
 import dev.akkad.member.health.meter.Counts;
 import dev.akkad.member.health.meter.Distribution;
 import dev.akkad.member.health.meter.Distributions;
 import dev.akkad.member.health.meter.Pauses;
-import java.io.IOException;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryUsage;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -29,13 +23,12 @@ import javax.management.openmbean.CompositeData;
 import org.slf4j.LoggerFactory;
 
 /**
- * The metrics of the process: {@code process_*}, {@code os_fd_*}, and those that need notifications from the garbage
+ * The metrics of the process: {@link JvmMetrics}, {@code os_fd_*}, and those that need notifications from the garbage
  * collector. Loading the management beans takes a fraction of a second, so the constructor touches none of them.
  */
 public final class RuntimeMetrics {
     private static final long FIRST_PAUSE_NANOS = 1_000_000;
     private static final int PAUSE_BUCKETS = 14;
-    private static final int BYTES_PER_KIB = 1024;
 
     private final Distributions gcPauses =
             new Distributions(() -> Distribution.doubling(FIRST_PAUSE_NANOS, PAUSE_BUCKETS));
@@ -63,53 +56,11 @@ public final class RuntimeMetrics {
                 MetricFamilies.SECONDS,
                 "gc",
                 gcPauses.all());
-        new JvmMetrics(families).write();
-        process(families);
-        memory(families);
-    }
-
-    private static void process(MetricFamilies families) {
-        families.gauge(
-                "process_start_time_seconds",
-                "Start time of the process since unix epoch in seconds.",
-                ManagementFactory.getRuntimeMXBean().getStartTime() / 1e3);
-        if (ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system) {
-            families.counter(
-                    "process_cpu_seconds_total",
-                    "Total user and system CPU time spent in seconds.",
-                    system.getProcessCpuTime() / MetricFamilies.SECONDS);
-        }
+        JvmMetrics.write(families);
         if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system) {
-            long open = system.getOpenFileDescriptorCount();
-            long max = system.getMaxFileDescriptorCount();
-            families.gauge("process_open_fds", "Number of open file descriptors.", open);
-            families.gauge("process_max_fds", "Maximum number of open file descriptors.", max);
-            families.gauge("os_fd_used", "File descriptors in use.", open);
-            families.gauge("os_fd_limit", "File descriptors allowed.", max);
+            families.gauge("os_fd_used", "File descriptors in use.", system.getOpenFileDescriptorCount());
+            families.gauge("os_fd_limit", "File descriptors allowed.", system.getMaxFileDescriptorCount());
         }
-    }
-
-    private static void memory(MetricFamilies families) {
-        for (String line : processStatus()) {
-            if (line.startsWith("VmSize:")) {
-                families.gauge("process_virtual_memory_bytes", "Virtual memory size in bytes.", bytes(line));
-            } else if (line.startsWith("VmRSS:")) {
-                families.gauge("process_resident_memory_bytes", "Resident memory size in bytes.", bytes(line));
-            }
-        }
-    }
-
-    private static List<String> processStatus() {
-        try {
-            return Files.readAllLines(Path.of("/proc/self/status"), StandardCharsets.ISO_8859_1);
-        } catch (IOException notLinux) {
-            return List.of();
-        }
-    }
-
-    /** Of a line such as {@code VmRSS: 1234 kB}. */
-    private static long bytes(String line) {
-        return Long.parseLong(line.replaceAll("\\D", "")) * BYTES_PER_KIB;
     }
 
     /** Counts what each pool grew by since the previous collection, and during this one (by promotion). */
