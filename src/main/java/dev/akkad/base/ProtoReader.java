@@ -32,11 +32,15 @@ public final class ProtoReader {
     /** Moves to the next field. @return false at the end */
     public boolean next() {
         try {
-            tag = in.readTag();
+            if (in.isAtEnd()) {
+                return false;
+            }
+            // readTag would refuse field 0, but a salvage must read past a zeroed byte to name a record's key.
+            tag = in.readRawVarint32();
+            return true;
         } catch (IOException e) {
             throw damaged(e);
         }
-        return tag != 0;
     }
 
     public int field() {

@@ -236,4 +236,19 @@ final class RescueTest {
                         .stderr())
                 .contains("left out \"a\"", "up to index 3", "entries 4 to 13 of the log are missing");
     }
+
+    /** Otherwise the key's earlier value would pass for its current one. */
+    @Test
+    void aSalvageNamesAKeyAlthoughALaterFieldOfItsRecordIsZeroed() throws IOException {
+        Path directory = directory(6, appended(1, 6));
+        Path table = directory.resolve("member/tables-0/000001.sst");
+        byte[] bytes = Files.readAllBytes(table);
+        String versionAndValue = "\040\002*\006second";
+        bytes[new String(bytes, StandardCharsets.ISO_8859_1).indexOf(versionAndValue)] = 0;
+        Files.write(table, bytes);
+
+        assertThat(Tools.akkadutl("snapshot", "save", directory, temp.resolve("saved.db"), "--salvage")
+                        .stderr())
+                .contains("left out \"a\"");
+    }
 }
