@@ -1,7 +1,7 @@
 package dev.akkad.bench;
 
-import dev.akkad.base.ProtoReader;
 import dev.akkad.machine.wire.GrpcCode;
+import dev.akkad.machine.wire.pb.etcdserverpb.LeaseKeepAliveResponse;
 import dev.akkad.tools.client.Connection;
 import dev.akkad.tools.client.Exchange;
 import dev.akkad.tools.client.Rpcs.LeaseCalls;
@@ -12,8 +12,6 @@ import java.util.List;
 
 /** One stream of keep-alives for several leases, each with one keep-alive in flight. */
 final class KeepAliveStream extends Exchange {
-    private static final int ID = 2;
-    private static final int TTL = 3;
     private static final int REQUEST_ID_TAG = 1 << 3;
 
     private final Connection connection;
@@ -93,20 +91,12 @@ final class KeepAliveStream extends Exchange {
 
     @Override
     protected void message(ByteBuf buffer, int length) {
-        long id = 0;
-        long ttlSeconds = 0;
-        for (ProtoReader response = Responses.fields(buffer, length); response.next(); ) {
-            switch (response.field()) {
-                case ID -> id = response.varint();
-                case TTL -> ttlSeconds = response.varint();
-                default -> response.skip();
-            }
-        }
-        Lease lease = leases.get(id);
+        LeaseKeepAliveResponse response = Responses.read(buffer, length, LeaseKeepAliveResponse::parseFrom);
+        Lease lease = leases.get(response.getID());
         if (lease == null) {
             lane.failed(GrpcCode.UNKNOWN, "a response for an unknown lease");
         } else {
-            lease.answered(ttlSeconds);
+            lease.answered(response.getTTL());
         }
     }
 

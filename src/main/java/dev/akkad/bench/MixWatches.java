@@ -1,6 +1,5 @@
 package dev.akkad.bench;
 
-import dev.akkad.base.ProtoReader;
 import dev.akkad.machine.wire.GrpcCode;
 import dev.akkad.machine.wire.pb.etcdserverpb.WatchCreateRequest;
 import dev.akkad.machine.wire.pb.etcdserverpb.WatchProgressRequest;
@@ -82,20 +81,10 @@ final class MixWatches extends Exchange {
 
     @Override
     protected void message(ByteBuf buffer, int length) {
-        for (ProtoReader response = Responses.fields(buffer, length); response.next(); ) {
-            switch (response.field()) {
-                case RESPONSE_CANCELED -> {
-                    if (response.varint() != 0) {
-                        lost(GrpcCode.CANCELLED, "a watch was canceled");
-                    }
-                }
-                case RESPONSE_CREATED -> {
-                    if (response.varint() != 0 && --uncreated == 0) {
-                        ready.complete(null);
-                    }
-                }
-                default -> response.skip();
-            }
+        if (Responses.isSet(buffer, length, RESPONSE_CANCELED)) {
+            lost(GrpcCode.CANCELLED, "a watch was canceled");
+        } else if (uncreated > 0 && Responses.isSet(buffer, length, RESPONSE_CREATED) && --uncreated == 0) {
+            ready.complete(null);
         }
     }
 

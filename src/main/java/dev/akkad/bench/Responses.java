@@ -1,15 +1,40 @@
 package dev.akkad.bench;
 
-import dev.akkad.base.Bytes;
-import dev.akkad.base.ProtoReader;
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.WireFormat;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 
-/** A load reads only the fields that it checks, because it shares the processors with the server that it measures. */
+/** Reads only the fields that a load checks. Building a whole list would count as the server's latency. */
 final class Responses {
+    interface Reader<T> {
+        T read(CodedInputStream in) throws IOException;
+    }
+
     private Responses() {}
 
-    static ProtoReader fields(ByteBuf buffer, int length) {
-        return new ProtoReader(Bytes.wrap(ByteBufUtil.getBytes(buffer, buffer.readerIndex(), length)));
+    static <T> T read(ByteBuf buffer, int length, Reader<T> reader) {
+        try {
+            return reader.read(CodedInputStream.newInstance(buffer.nioBuffer(buffer.readerIndex(), length)));
+        } catch (IOException e) {
+            throw new UncheckedIOException("a response is not valid protobuf", e);
+        }
+    }
+
+    /** Skips to the value of the next field with this number. Returns false if there is none. */
+    static boolean seek(CodedInputStream in, int field) throws IOException {
+        for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
+            if (WireFormat.getTagFieldNumber(tag) == field) {
+                return true;
+            }
+            in.skipField(tag);
+        }
+        return false;
+    }
+
+    /** Whether a boolean field of the response is true. */
+    static boolean isSet(ByteBuf buffer, int length, int field) {
+        return read(buffer, length, in -> seek(in, field) && in.readBool());
     }
 }

@@ -1,7 +1,6 @@
 package dev.akkad.bench;
 
 import com.google.protobuf.ByteString;
-import dev.akkad.base.ProtoReader;
 import dev.akkad.machine.wire.pb.etcdserverpb.Compare;
 import dev.akkad.machine.wire.pb.etcdserverpb.PutRequest;
 import dev.akkad.machine.wire.pb.etcdserverpb.RangeRequest;
@@ -153,15 +152,7 @@ public final class UnaryLoad implements Workload {
         /** A range must find keys and a transaction must have succeeded: both are field 2. */
         @Override
         public boolean accepts(ByteBuf buffer, int length) {
-            if (!wantsKeys) {
-                return true;
-            }
-            for (ProtoReader response = Responses.fields(buffer, length); response.next(); response.skip()) {
-                if (response.field() == RANGE_RESPONSE_KVS) {
-                    return true;
-                }
-            }
-            return false;
+            return !wantsKeys || Responses.read(buffer, length, in -> Responses.seek(in, RANGE_RESPONSE_KVS));
         }
     }
 }

@@ -1,13 +1,12 @@
 package dev.akkad.bench;
 
-import dev.akkad.base.Bytes;
-import dev.akkad.base.ProtoReader;
+import com.google.protobuf.CodedInputStream;
 import dev.akkad.machine.wire.GrpcCode;
 import dev.akkad.tools.client.Connection;
 import dev.akkad.tools.client.Exchange;
 import dev.akkad.tools.client.Rpcs.WatchCalls;
 import io.netty.buffer.ByteBuf;
-import java.nio.ByteBuffer;
+import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -68,39 +67,42 @@ final class WatchStream extends Exchange {
     @Override
     protected void message(ByteBuf buffer, int length) {
         long nowNanos = System.nanoTime();
-        for (ProtoReader response = Responses.fields(buffer, length); response.next(); ) {
-            switch (response.field()) {
-                case RESPONSE_CREATED -> {
-                    if (response.varint() != 0 && ++created == watchers) {
-                        ready.complete(null);
-                    }
-                }
-                case RESPONSE_CANCELED -> {
-                    if (response.varint() != 0) {
-                        lost(GrpcCode.CANCELLED, "a watch was canceled");
-                    }
-                }
-                case RESPONSE_EVENTS -> stamp(field(field(response.slice(), EVENT_KV), KV_VALUE), nowNanos);
-                default -> response.skip();
-            }
+        if (Responses.read(buffer, length, in -> passEvents(in, nowNanos))) {
+            return;
+        }
+        if (Responses.isSet(buffer, length, RESPONSE_CANCELED)) {
+            lost(GrpcCode.CANCELLED, "a watch was canceled");
+        } else if (Responses.isSet(buffer, length, RESPONSE_CREATED) && ++created == watchers) {
+            ready.complete(null);
         }
     }
 
-    private static Bytes field(Bytes message, int number) {
-        for (ProtoReader in = new ProtoReader(message); in.next(); in.skip()) {
-            if (in.field() == number) {
-                return in.slice();
+    /** Returns whether the response has any. */
+    private boolean passEvents(CodedInputStream in, long nowNanos) throws IOException {
+        boolean hasEvents = false;
+        while (Responses.seek(in, RESPONSE_EVENTS)) {
+            hasEvents = true;
+            int response = in.pushLimit(in.readRawVarint32());
+            if (Responses.seek(in, EVENT_KV)) {
+                int event = in.pushLimit(in.readRawVarint32());
+                passStamp(in, nowNanos);
+                in.popLimit(event);
             }
+            in.skipRawBytes(in.getBytesUntilLimit());
+            in.popLimit(response);
         }
-        return Bytes.EMPTY;
+        return hasEvents;
     }
 
     /** Ignores values without a valid stamp: another program wrote them. */
-    private void stamp(Bytes value, long nowNanos) {
-        ByteBuffer stamp = ByteBuffer.wrap(value.unsafeBacking(), value.offset(), value.length());
-        int number = stamp.remaining() < Template.STAMP_BYTES ? -1 : stamp.getInt();
+    private void passStamp(CodedInputStream keyValue, long nowNanos) throws IOException {
+        if (!Responses.seek(keyValue, KV_VALUE) || keyValue.readRawVarint32() < Template.STAMP_BYTES) {
+            return;
+        }
+        // A stamp is big-endian.
+        int number = Integer.reverseBytes(keyValue.readRawLittleEndian32());
         if (number >= 0 && number < clients.size()) {
-            clients.get(number).event(stamp.getLong(), nowNanos);
+            clients.get(number).event(Long.reverseBytes(keyValue.readRawLittleEndian64()), nowNanos);
         }
     }
 

@@ -7,8 +7,8 @@
  * {@link dev.akkad.bench.Lane} (clients, random generator, histogram), so nothing is shared during a run. A
  * client sends when its last request is answered, or when a {@link dev.akkad.bench.Pace} says that one is due.
  *
- * <p>The generator shares CPUs with the servers, so it encodes each request once and decodes responses without
- * allocating. It never checks which server it talks to: etcd and akkad get the same bytes.
+ * <p>The generator shares CPUs with the servers, so it encodes each request once and reads only the fields that
+ * it checks. It never asks which server it talks to: etcd and akkad get the same bytes.
  */
 @NullMarked
 package dev.akkad.bench;
