@@ -1,5 +1,6 @@
 package dev.akkad.api.metrics;
 
+import com.sun.management.HotSpotDiagnosticMXBean;
 import io.prometheus.metrics.config.PrometheusProperties;
 import io.prometheus.metrics.instrumentation.jvm.JvmBufferPoolMetrics;
 import io.prometheus.metrics.instrumentation.jvm.JvmClassLoadingMetrics;
@@ -18,6 +19,7 @@ import io.prometheus.metrics.model.snapshots.InfoSnapshot.InfoDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricMetadata;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.prometheus.metrics.model.snapshots.SummarySnapshot.SummaryDataPointSnapshot;
+import java.lang.management.ManagementFactory;
 import java.util.Objects;
 import java.util.stream.Stream;
 
@@ -41,11 +43,19 @@ final class JvmMetrics {
         JvmCompilationMetrics.builder(settings).register(registry);
         JvmGarbageCollectorMetrics.builder(settings).register(registry);
         JvmMemoryMetrics.builder(settings).register(registry);
-        JvmNativeMemoryMetrics.builder(settings).register(registry);
         JvmRuntimeInfoMetric.builder(settings).register(registry);
         JvmThreadsMetrics.builder(settings).register(registry);
         ProcessMetrics.builder(settings).register(registry);
+        if (tracksNativeMemory()) {
+            JvmNativeMemoryMetrics.builder(settings).register(registry);
+        }
         return registry;
+    }
+
+    /** The client would start the JVM's MBean server to find that out, also in a program that embeds this member. */
+    private static boolean tracksNativeMemory() {
+        HotSpotDiagnosticMXBean vm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+        return vm != null && !vm.getVMOption("NativeMemoryTracking").getValue().equals("off");
     }
 
     private static void write(MetricFamilies families, MetricMetadata metric, DataPointSnapshot series) {
