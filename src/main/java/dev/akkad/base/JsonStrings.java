@@ -2,7 +2,7 @@ package dev.akkad.base;
 
 import java.util.HexFormat;
 
-/** Quotes JSON strings. Our own code because the core and {@code akkadctl} load no JSON library for it. */
+/** Quotes JSON strings. Stored records, the output and the log each escape as their counterpart in etcd does. */
 public final class JsonStrings {
     private static final String CONTROLS = "\n\r\t\b\f";
     private static final String LETTERS = "nrtbf";

@@ -9,7 +9,7 @@
  * golden bytes in the tests catch it. Any undecodable input is a {@link dev.akkad.member.peer.codec.CodecException}.
  *
  * <p>Jackson defines the format and carries the rare messages. The {@code Direct…} classes write and read the same
- * bytes for the journal and the frequent messages, so that a member starts, idles and serves without loading Jackson.
+ * bytes for the journal and the frequent messages, so that a member starts, idles and serves without Jackson's mapper.
  * The rare messages are encoded and decoded on a thread of their own, so that no actor waits while it loads.
  *
  * <p>Members of two releases run together during an upgrade. A new field goes last and is marked {@code LaterField}:
