@@ -76,7 +76,7 @@ public final class ProtoReader {
 
     public void skip() {
         try {
-            in.skipField(tag);
+            Checks.require(in.skipField(tag), "a group ends that never began");
         } catch (IOException e) {
             throw damaged(e);
         }
