@@ -1,6 +1,7 @@
 package dev.akkad.bench;
 
 import dev.akkad.machine.wire.GrpcCode;
+import dev.akkad.machine.wire.pb.etcdserverpb.LeaseKeepAliveRequest;
 import dev.akkad.machine.wire.pb.etcdserverpb.LeaseKeepAliveResponse;
 import dev.akkad.tools.client.Connection;
 import dev.akkad.tools.client.Exchange;
@@ -12,8 +13,6 @@ import java.util.List;
 
 /** One stream of keep-alives for several leases, each with one keep-alive in flight. */
 final class KeepAliveStream extends Exchange {
-    private static final int REQUEST_ID_TAG = 1 << 3;
-
     private final Connection connection;
     private final Lane lane;
     private final LongObjectHashMap<Lease> leases = new LongObjectHashMap<>();
@@ -27,11 +26,13 @@ final class KeepAliveStream extends Exchange {
 
     private final class Lease implements Client {
         private final long id;
+        private final byte[] request;
         private long startNanos;
         private boolean waiting;
 
         private Lease(long id) {
             this.id = id;
+            this.request = LeaseKeepAliveRequest.newBuilder().setID(id).build().toByteArray();
         }
 
         @Override
@@ -74,19 +75,12 @@ final class KeepAliveStream extends Exchange {
 
     @Override
     protected int requestLength() {
-        int bits = Long.SIZE - Long.numberOfLeadingZeros(unsent.element().id);
-        return 1 + Math.max(1, (bits + 6) / 7);
+        return unsent.element().request.length;
     }
 
     @Override
     protected void writeRequest(ByteBuf out) {
-        out.writeByte(REQUEST_ID_TAG);
-        long rest = unsent.remove().id;
-        while (rest >>> 7 != 0) {
-            out.writeByte((int) rest | 0x80);
-            rest >>>= 7;
-        }
-        out.writeByte((int) rest);
+        out.writeBytes(unsent.remove().request);
     }
 
     @Override

@@ -14,12 +14,20 @@ final class Responses {
 
     private Responses() {}
 
+    static CodedInputStream open(ByteBuf buffer, int length) {
+        return CodedInputStream.newInstance(buffer.nioBuffer(buffer.readerIndex(), length));
+    }
+
     static <T> T read(ByteBuf buffer, int length, Reader<T> reader) {
         try {
-            return reader.read(CodedInputStream.newInstance(buffer.nioBuffer(buffer.readerIndex(), length)));
+            return reader.read(open(buffer, length));
         } catch (IOException e) {
-            throw new UncheckedIOException("a response is not valid protobuf", e);
+            throw invalid(e);
         }
+    }
+
+    static UncheckedIOException invalid(IOException cause) {
+        return new UncheckedIOException("a response is not valid protobuf", cause);
     }
 
     /** Skips to the value of the next field with this number. Returns false if there is none. */

@@ -1,6 +1,7 @@
 package dev.akkad.bench;
 
 import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.WireFormat;
 import dev.akkad.machine.wire.GrpcCode;
 import dev.akkad.tools.client.Connection;
 import dev.akkad.tools.client.Exchange;
@@ -67,31 +68,42 @@ final class WatchStream extends Exchange {
     @Override
     protected void message(ByteBuf buffer, int length) {
         long nowNanos = System.nanoTime();
-        if (Responses.read(buffer, length, in -> passEvents(in, nowNanos))) {
-            return;
-        }
-        if (Responses.isSet(buffer, length, RESPONSE_CANCELED)) {
-            lost(GrpcCode.CANCELLED, "a watch was canceled");
-        } else if (Responses.isSet(buffer, length, RESPONSE_CREATED) && ++created == watchers) {
-            ready.complete(null);
+        try {
+            CodedInputStream in = Responses.open(buffer, length);
+            for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
+                readField(in, tag, nowNanos);
+            }
+        } catch (IOException e) {
+            throw Responses.invalid(e);
         }
     }
 
-    /** Returns whether the response has any. */
-    private boolean passEvents(CodedInputStream in, long nowNanos) throws IOException {
-        boolean hasEvents = false;
-        while (Responses.seek(in, RESPONSE_EVENTS)) {
-            hasEvents = true;
-            int response = in.pushLimit(in.readRawVarint32());
-            if (Responses.seek(in, EVENT_KV)) {
-                int event = in.pushLimit(in.readRawVarint32());
-                passStamp(in, nowNanos);
-                in.popLimit(event);
+    private void readField(CodedInputStream in, int tag, long nowNanos) throws IOException {
+        switch (WireFormat.getTagFieldNumber(tag)) {
+            case RESPONSE_CREATED -> {
+                if (in.readBool() && ++created == watchers) {
+                    ready.complete(null);
+                }
             }
-            in.skipRawBytes(in.getBytesUntilLimit());
-            in.popLimit(response);
+            case RESPONSE_CANCELED -> {
+                if (in.readBool()) {
+                    lost(GrpcCode.CANCELLED, "a watch was canceled");
+                }
+            }
+            case RESPONSE_EVENTS -> passEvent(in, nowNanos);
+            default -> in.skipField(tag);
         }
-        return hasEvents;
+    }
+
+    private void passEvent(CodedInputStream in, long nowNanos) throws IOException {
+        int responseLimit = in.pushLimit(in.readRawVarint32());
+        if (Responses.seek(in, EVENT_KV)) {
+            int eventLimit = in.pushLimit(in.readRawVarint32());
+            passStamp(in, nowNanos);
+            in.popLimit(eventLimit);
+        }
+        in.skipRawBytes(in.getBytesUntilLimit());
+        in.popLimit(responseLimit);
     }
 
     /** Ignores values without a valid stamp: another program wrote them. */
