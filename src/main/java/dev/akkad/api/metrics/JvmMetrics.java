@@ -54,8 +54,13 @@ final class JvmMetrics {
 
     /** The client would start the JVM's MBean server to find that out, also in a program that embeds this member. */
     private static boolean tracksNativeMemory() {
-        HotSpotDiagnosticMXBean vm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
-        return vm != null && !vm.getVMOption("NativeMemoryTracking").getValue().equals("off");
+        try {
+            HotSpotDiagnosticMXBean vm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+            return vm != null
+                    && !vm.getVMOption("NativeMemoryTracking").getValue().equals("off");
+        } catch (IllegalArgumentException notHotSpot) {
+            return false;
+        }
     }
 
     private static void write(MetricFamilies families, MetricMetadata metric, DataPointSnapshot series) {
