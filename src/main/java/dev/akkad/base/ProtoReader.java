@@ -76,7 +76,9 @@ public final class ProtoReader {
 
     public void skip() {
         try {
-            Checks.require(in.skipField(tag), "a group ends that never began");
+            if (!in.skipField(tag)) {
+                throw new IllegalArgumentException("a group ends that never began");
+            }
         } catch (IOException e) {
             throw damaged(e);
         }
