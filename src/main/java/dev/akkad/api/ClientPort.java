@@ -16,7 +16,7 @@ import dev.akkad.api.port.PortLoop;
 import dev.akkad.api.port.PortThreads;
 import dev.akkad.api.port.Site;
 import dev.akkad.base.net.http.HeadObserver;
-import dev.akkad.member.Member;
+import dev.akkad.member.client.Member;
 import io.netty.channel.Channel;
 import java.util.ArrayList;
 import java.util.HashMap;

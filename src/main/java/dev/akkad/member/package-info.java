@@ -1,5 +1,5 @@
 /**
- * One member of a cluster, as a tree of actors. Four of them do its work:
+ * One member of a cluster, as a tree of actors under {@link dev.akkad.member.MemberGuardian}. Four of them do its work:
  *
  * <ul>
  *   <li>{@code consensus.RaftMember} elects a leader, and replicates the log.
@@ -8,12 +8,12 @@
  *   <li>{@code watch.WatchSession} serves one stream of watches.
  * </ul>
  *
- * <p>{@code node.MemberGuardian} starts them. They reach other members through {@code peer}, and run on
- * {@code runtime}. {@code membership} decides who belongs to the cluster, {@code auth} who is calling, and
- * {@code health} what is wrong.
+ * <p>Calls reach them through {@code client}, and other members through {@code peer}. {@code membership} decides who
+ * belongs to the cluster, and {@code health} says what is wrong. All run on {@code runtime}.
  *
- * <p>This package itself holds what a member offers to the client port. Start with {@link dev.akkad.member.Member}.
- * Every call is thread-safe and returns at once, and its {@link dev.akkad.member.Reply} is completed exactly once.
+ * <p>This package itself starts and ends a member. {@link dev.akkad.member.HostedMember} assembles one for any host, and
+ * {@link dev.akkad.member.MemberSystem} is the host in production. Only that class chooses the real clock, random
+ * generator, disk and network, so that the simulation can drive the same actors from a seed on one thread.
  */
 @NullMarked
 package dev.akkad.member;

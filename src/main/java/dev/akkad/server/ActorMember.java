@@ -10,18 +10,18 @@ import dev.akkad.api.port.PortThreads;
 import dev.akkad.base.HeapTooSmallException;
 import dev.akkad.machine.lineage.Lineage;
 import dev.akkad.machine.request.StandbyState;
-import dev.akkad.member.ExitReason;
-import dev.akkad.member.InitialAuthState;
+import dev.akkad.member.HostedMember;
+import dev.akkad.member.LastWrites;
+import dev.akkad.member.MemberSystem;
+import dev.akkad.member.PortDecorator;
+import dev.akkad.member.client.InitialAuthState;
+import dev.akkad.member.client.calls.MemberNode;
 import dev.akkad.member.consensus.witness.WitnessStore;
 import dev.akkad.member.health.meter.Guard;
-import dev.akkad.member.node.HostedMember;
-import dev.akkad.member.node.LastWrites;
-import dev.akkad.member.node.MemberNode;
-import dev.akkad.member.node.MemberSystem;
-import dev.akkad.member.node.PortDecorator;
 import dev.akkad.member.peer.remote.ClusterNode;
 import dev.akkad.member.peer.remote.RemoteSettings;
 import dev.akkad.member.runtime.settings.MemberSettings;
+import dev.akkad.member.runtime.supervision.ExitReason;
 import dev.akkad.member.runtime.system.FreshThread;
 import dev.akkad.server.config.ServerSettings;
 import dev.akkad.server.flags.EtcdUrl;
@@ -363,8 +363,8 @@ public final class ActorMember implements RunningMember {
     }
 
     @Override
-    public void founded(Map<String, Long> witnessed) {
-        member.node().admissions().founded(witnessed);
+    public void founded(Map<String, Long> nonces) {
+        member.node().admissions().founded(nonces);
     }
 
     @Override

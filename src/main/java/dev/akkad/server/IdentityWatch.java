@@ -1,6 +1,6 @@
 package dev.akkad.server;
 
-import dev.akkad.member.node.MemberSystem;
+import dev.akkad.member.MemberSystem;
 import dev.akkad.member.runtime.system.FreshThread;
 import dev.akkad.server.config.ServerSettings;
 import dev.akkad.server.flags.EtcdUrl;

@@ -1,8 +1,8 @@
 package dev.akkad.server;
 
-import dev.akkad.member.FaultApi;
-import dev.akkad.member.node.Inspection;
-import dev.akkad.member.node.PortDecorator;
+import dev.akkad.member.PortDecorator;
+import dev.akkad.member.client.FaultApi;
+import dev.akkad.member.client.calls.Inspection;
 import dev.akkad.server.config.LabFlags;
 import dev.akkad.server.config.ServerSettings;
 import dev.akkad.server.flags.StartupException;

@@ -1,9 +1,9 @@
 package dev.akkad.server;
 
 import dev.akkad.base.input.FileText;
+import dev.akkad.member.MemberSystem;
 import dev.akkad.member.membership.recovery.Lookout;
 import dev.akkad.member.membership.recovery.Sighting;
-import dev.akkad.member.node.MemberSystem;
 import dev.akkad.member.runtime.system.FreshThread;
 import dev.akkad.server.config.BackupLocation;
 import dev.akkad.server.config.ServerSettings;

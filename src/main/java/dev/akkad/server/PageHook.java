@@ -3,7 +3,7 @@ package dev.akkad.server;
 import dev.akkad.api.call.Oversight;
 import dev.akkad.api.console.PageServer;
 import dev.akkad.base.tls.TlsContext;
-import dev.akkad.member.node.Inspection;
+import dev.akkad.member.client.calls.Inspection;
 import dev.akkad.server.config.PageAccess;
 import dev.akkad.server.config.ServerSettings;
 import dev.akkad.server.flags.EtcdUrl;

@@ -1,13 +1,13 @@
 package dev.akkad.server;
 
-import dev.akkad.member.ExitReason;
+import dev.akkad.member.LastWrites;
 import dev.akkad.member.membership.join.JoinHandler;
 import dev.akkad.member.membership.join.JoinTransport;
 import dev.akkad.member.membership.join.Pilot;
-import dev.akkad.member.node.LastWrites;
 import dev.akkad.member.peer.port.Inquiry;
 import dev.akkad.member.peer.port.PeerPort;
 import dev.akkad.member.peer.remote.ClusterNode;
+import dev.akkad.member.runtime.supervision.ExitReason;
 import dev.akkad.member.runtime.system.Secrets;
 import dev.akkad.member.runtime.system.SystemClock;
 import dev.akkad.server.config.BackupLocation;
@@ -154,7 +154,7 @@ final class PilotedMember implements RunningMember, Pilot.Host {
     }
 
     @Override
-    public void startMember(Map<String, Long> witnessed) throws IOException {
+    public void startMember(Map<String, Long> nonces) throws IOException {
         new Recovery(settings).unmark();
         RunningMember member;
         try {
@@ -166,7 +166,7 @@ final class PilotedMember implements RunningMember, Pilot.Host {
             throw e;
         }
         current = Optional.of(member);
-        member.founded(witnessed);
+        member.founded(nonces);
         watch(member);
     }
 

@@ -1,8 +1,8 @@
 package dev.akkad.server;
 
-import dev.akkad.member.ExitReason;
-import dev.akkad.member.node.LastWrites;
+import dev.akkad.member.LastWrites;
 import dev.akkad.member.peer.remote.ClusterNode;
+import dev.akkad.member.runtime.supervision.ExitReason;
 import dev.akkad.server.flags.EtcdUrl;
 import dev.akkad.store.directory.Supersession;
 import java.util.List;
@@ -42,7 +42,7 @@ public interface RunningMember {
     }
 
     /** With {@code --autopilot}: passes on what the process has learned before this member started. */
-    default void founded(Map<String, Long> witnessed) {}
+    default void founded(Map<String, Long> nonces) {}
 
     /** Whether it may have founded a cluster alone. */
     default boolean mayBeLoneFounder() {

@@ -1,7 +1,7 @@
 package dev.akkad.server;
 
 import dev.akkad.base.DaemonThreads;
-import dev.akkad.member.node.LastWrites;
+import dev.akkad.member.LastWrites;
 import dev.akkad.server.flags.ExitCode;
 import dev.akkad.server.log.ExitLog;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dev.akkad.sim;
 
 import dev.akkad.machine.mvcc.KeyValue;
-import dev.akkad.member.Member;
+import dev.akkad.member.client.Member;
 import dev.akkad.sim.judge.Recovery;
 import dev.akkad.sim.loop.Chance;
 import dev.akkad.sim.loop.Host;

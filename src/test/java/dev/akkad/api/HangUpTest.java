@@ -13,7 +13,7 @@ import dev.akkad.base.heap.Budget;
 import dev.akkad.machine.mvcc.KeyValue;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Response;
-import dev.akkad.member.Reply;
+import dev.akkad.member.client.Reply;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;

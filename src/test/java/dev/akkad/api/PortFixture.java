@@ -4,7 +4,7 @@ import dev.akkad.api.call.ApiSettings;
 import dev.akkad.api.call.ListenAddress;
 import dev.akkad.api.metrics.Metrics;
 import dev.akkad.api.port.PortThreads;
-import dev.akkad.member.Member;
+import dev.akkad.member.client.Member;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;

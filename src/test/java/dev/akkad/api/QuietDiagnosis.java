@@ -2,9 +2,9 @@ package dev.akkad.api;
 
 import dev.akkad.machine.lineage.Lineage;
 import dev.akkad.machine.request.Outcome;
-import dev.akkad.member.AutopilotStatus;
-import dev.akkad.member.Diagnosis;
-import dev.akkad.member.Reply;
+import dev.akkad.member.client.AutopilotStatus;
+import dev.akkad.member.client.Diagnosis;
+import dev.akkad.member.client.Reply;
 import dev.akkad.member.health.verdict.BackupState;
 import dev.akkad.member.health.verdict.ClusterView;
 import dev.akkad.member.runtime.time.Clock;

@@ -9,7 +9,7 @@ import dev.akkad.machine.request.LastBackup;
 import dev.akkad.machine.request.MemberChange;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
-import dev.akkad.member.WatchStream;
+import dev.akkad.member.client.WatchStream;
 import dev.akkad.member.health.verdict.ClusterView;
 import dev.akkad.member.health.verdict.Finding;
 import dev.akkad.member.health.verdict.Finding.Kind;

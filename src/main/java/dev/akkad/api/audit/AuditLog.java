@@ -9,7 +9,7 @@ import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.wire.pb.clientspb.AuditRequest;
 import dev.akkad.machine.wire.pb.clientspb.AuditResponse;
-import dev.akkad.member.Reply;
+import dev.akkad.member.client.Reply;
 import dev.akkad.member.runtime.system.FreshThread;
 import java.io.IOException;
 import java.time.Duration;

@@ -6,7 +6,7 @@ import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
-import dev.akkad.member.Reply;
+import dev.akkad.member.client.Reply;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the line of one request when its outcome arrives, whether or not the client still waits. */

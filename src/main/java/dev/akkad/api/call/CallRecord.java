@@ -12,8 +12,8 @@ import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.RequestKeys;
 import dev.akkad.machine.wire.GrpcCode;
 import dev.akkad.machine.wire.GrpcError;
-import dev.akkad.member.Member;
-import dev.akkad.member.auth.Credentials;
+import dev.akkad.member.client.Member;
+import dev.akkad.member.client.auth.Credentials;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

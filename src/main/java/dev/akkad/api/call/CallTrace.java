@@ -2,7 +2,7 @@ package dev.akkad.api.call;
 
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
-import dev.akkad.member.WatchStream;
+import dev.akkad.member.client.WatchStream;
 
 /** The trace of one call, on its event loop. Its operations must end in the order in which they began. */
 public interface CallTrace {

@@ -1,6 +1,6 @@
 package dev.akkad.api.call;
 
-import dev.akkad.member.Member;
+import dev.akkad.member.client.Member;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -4,7 +4,7 @@ import dev.akkad.api.metrics.Metrics;
 import dev.akkad.api.usage.UsageTable;
 import dev.akkad.base.heap.Holder;
 import dev.akkad.base.heap.Reservation;
-import dev.akkad.member.Member;
+import dev.akkad.member.client.Member;
 import org.jspecify.annotations.Nullable;
 
 /** What the calls of one event loop share. Other threads may use only {@link #inbox} and {@link #offload}. */

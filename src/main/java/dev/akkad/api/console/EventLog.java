@@ -1,12 +1,12 @@
 package dev.akkad.api.console;
 
 import dev.akkad.machine.request.MemberRecord;
-import dev.akkad.member.MemberStatus;
+import dev.akkad.member.client.MemberStatus;
+import dev.akkad.member.client.calls.Inspection;
 import dev.akkad.member.health.meter.ActorMeters;
 import dev.akkad.member.health.meter.AutopilotLog;
 import dev.akkad.member.health.meter.MemberMeters;
 import dev.akkad.member.health.meter.Pauses;
-import dev.akkad.member.node.Inspection;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;

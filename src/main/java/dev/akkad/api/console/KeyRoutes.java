@@ -12,7 +12,7 @@ import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Privilege;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
-import dev.akkad.member.node.Inspection;
+import dev.akkad.member.client.calls.Inspection;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;

@@ -5,8 +5,8 @@ import dev.akkad.api.call.Remote;
 import dev.akkad.base.net.http.RequestHead;
 import dev.akkad.machine.mvcc.KeyRange;
 import dev.akkad.machine.request.Outcome;
-import dev.akkad.member.Reply;
-import dev.akkad.member.node.Inspection;
+import dev.akkad.member.client.Reply;
+import dev.akkad.member.client.calls.Inspection;
 import org.jspecify.annotations.Nullable;
 
 /** Audits the page's logins, denials and reads like those of the client port. @param log null = none */

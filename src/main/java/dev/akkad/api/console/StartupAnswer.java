@@ -2,7 +2,7 @@ package dev.akkad.api.console;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.akkad.base.ByteCounts;
-import dev.akkad.member.Startup;
+import dev.akkad.member.client.Startup;
 import dev.akkad.member.health.verdict.Finding;
 import dev.akkad.member.health.verdict.PairStatus;
 import java.util.Optional;

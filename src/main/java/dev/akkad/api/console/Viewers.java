@@ -1,8 +1,8 @@
 package dev.akkad.api.console;
 
 import dev.akkad.machine.request.Privilege;
-import dev.akkad.member.auth.Credentials;
-import dev.akkad.member.node.Inspection;
+import dev.akkad.member.client.auth.Credentials;
+import dev.akkad.member.client.calls.Inspection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Consumer;

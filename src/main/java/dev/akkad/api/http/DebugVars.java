@@ -1,7 +1,7 @@
 package dev.akkad.api.http;
 
 import dev.akkad.base.input.Secrets;
-import dev.akkad.member.MemberStatus;
+import dev.akkad.member.client.MemberStatus;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryUsage;

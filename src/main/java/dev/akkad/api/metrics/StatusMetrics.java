@@ -1,7 +1,7 @@
 package dev.akkad.api.metrics;
 
 import dev.akkad.machine.request.Response;
-import dev.akkad.member.MemberStatus;
+import dev.akkad.member.client.MemberStatus;
 
 /** The metrics that come from a member's status: its role, its log, its store and its alarms. */
 final class StatusMetrics {

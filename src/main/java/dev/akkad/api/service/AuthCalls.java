@@ -40,8 +40,8 @@ import dev.akkad.machine.wire.pb.etcdserverpb.AuthUserRevokeRoleResponse;
 import dev.akkad.machine.wire.pb.etcdserverpb.AuthenticateRequest;
 import dev.akkad.machine.wire.pb.etcdserverpb.AuthenticateResponse;
 import dev.akkad.machine.wire.pb.etcdserverpb.ResponseHeader;
-import dev.akkad.member.InitialAuthState;
-import dev.akkad.member.Reply;
+import dev.akkad.member.client.InitialAuthState;
+import dev.akkad.member.client.Reply;
 import java.util.function.Function;
 
 /** {@code etcdserverpb.Auth}: users, roles and tokens. */

@@ -9,7 +9,7 @@ import dev.akkad.machine.wire.ByteStrings;
 import dev.akkad.machine.wire.pb.autopilotpb.AutopilotStatusResponse;
 import dev.akkad.machine.wire.pb.autopilotpb.HandOverResponse;
 import dev.akkad.machine.wire.pb.autopilotpb.PauseRequest;
-import dev.akkad.member.AutopilotStatus;
+import dev.akkad.member.client.AutopilotStatus;
 
 /** {@code autopilotpb.Autopilot}, which etcd does not have. */
 public final class AutopilotCalls {

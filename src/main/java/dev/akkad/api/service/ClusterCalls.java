@@ -20,7 +20,7 @@ import dev.akkad.machine.wire.pb.etcdserverpb.MemberRemoveResponse;
 import dev.akkad.machine.wire.pb.etcdserverpb.MemberUpdateRequest;
 import dev.akkad.machine.wire.pb.etcdserverpb.MemberUpdateResponse;
 import dev.akkad.machine.wire.pb.etcdserverpb.ResponseHeader;
-import dev.akkad.member.Reply;
+import dev.akkad.member.client.Reply;
 import java.util.List;
 import java.util.function.Function;
 

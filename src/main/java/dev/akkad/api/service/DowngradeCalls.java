@@ -10,7 +10,7 @@ import dev.akkad.machine.request.Response;
 import dev.akkad.machine.wire.pb.etcdserverpb.DowngradeRequest;
 import dev.akkad.machine.wire.pb.etcdserverpb.DowngradeRequest.DowngradeAction;
 import dev.akkad.machine.wire.pb.etcdserverpb.DowngradeResponse;
-import dev.akkad.member.MemberStatus;
+import dev.akkad.member.client.MemberStatus;
 
 /** {@code Maintenance/Downgrade}, decided after a linearizable read. */
 public final class DowngradeCalls {

@@ -7,7 +7,7 @@ import dev.akkad.machine.wire.pb.health.HealthCheckRequest;
 import dev.akkad.machine.wire.pb.health.HealthCheckResponse;
 import dev.akkad.machine.wire.pb.health.HealthCheckResponse.ServingStatus;
 import dev.akkad.machine.wire.pb.health.HealthListResponse;
-import dev.akkad.member.Member;
+import dev.akkad.member.client.Member;
 
 /** {@code grpc.health.v1.Health}: a member is serving while its state is whole and it holds no clients. */
 public final class HealthCalls {

@@ -6,8 +6,8 @@ import dev.akkad.machine.mvcc.Event;
 import dev.akkad.machine.mvcc.KeyRange;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.wire.pb.etcdserverpb.WatchResponse;
-import dev.akkad.member.WatchListener;
-import dev.akkad.member.WatchStream;
+import dev.akkad.member.client.WatchListener;
+import dev.akkad.member.client.WatchStream;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -15,7 +15,7 @@ import dev.akkad.machine.wire.pb.etcdserverpb.HashKVRequest;
 import dev.akkad.machine.wire.pb.etcdserverpb.MoveLeaderRequest;
 import dev.akkad.machine.wire.pb.etcdserverpb.MoveLeaderResponse;
 import dev.akkad.machine.wire.pb.etcdserverpb.StatusResponse;
-import dev.akkad.member.MemberStatus;
+import dev.akkad.member.client.MemberStatus;
 
 /** {@code etcdserverpb.Maintenance} without Snapshot and Downgrade. */
 public final class MaintenanceCalls {

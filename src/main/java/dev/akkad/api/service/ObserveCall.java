@@ -16,7 +16,7 @@ import dev.akkad.machine.wire.GrpcErrors;
 import dev.akkad.machine.wire.KeyValues;
 import dev.akkad.machine.wire.pb.v3electionpb.LeaderRequest;
 import dev.akkad.machine.wire.pb.v3electionpb.LeaderResponse;
-import dev.akkad.member.WatchStream;
+import dev.akkad.member.client.WatchStream;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

@@ -8,7 +8,7 @@ import dev.akkad.api.limit.ClientLimits;
 import dev.akkad.api.limit.Demand;
 import dev.akkad.base.heap.WatchMemory;
 import dev.akkad.machine.mvcc.KeyRange;
-import dev.akkad.member.WatchListener.WatchResponse;
+import dev.akkad.member.client.WatchListener.WatchResponse;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.HashSet;

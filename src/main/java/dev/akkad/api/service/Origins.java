@@ -2,9 +2,9 @@ package dev.akkad.api.service;
 
 import dev.akkad.api.call.GrpcCall;
 import dev.akkad.machine.wire.Origin;
-import dev.akkad.member.BriefStatus;
-import dev.akkad.member.Member;
-import dev.akkad.member.MemberStatus;
+import dev.akkad.member.client.BriefStatus;
+import dev.akkad.member.client.Member;
+import dev.akkad.member.client.MemberStatus;
 
 /** The cluster id, member id and term for response headers. As in etcd, it is the last applied term. */
 final class Origins {

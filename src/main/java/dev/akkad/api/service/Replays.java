@@ -5,7 +5,7 @@ import dev.akkad.api.limit.ClientLimits;
 import dev.akkad.api.limit.Demand;
 import dev.akkad.api.limit.LimitMeter;
 import dev.akkad.api.limit.Throttle;
-import dev.akkad.member.WatchListener.WatchResponse;
+import dev.akkad.member.client.WatchListener.WatchResponse;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;

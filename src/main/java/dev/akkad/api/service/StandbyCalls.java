@@ -15,7 +15,7 @@ import dev.akkad.machine.wire.GrpcError;
 import dev.akkad.machine.wire.StandbyMessages;
 import dev.akkad.machine.wire.pb.standbypb.StandbyChange;
 import dev.akkad.machine.wire.pb.standbypb.StandbyStatus;
-import dev.akkad.member.InitialAuthState;
+import dev.akkad.member.client.InitialAuthState;
 
 /** {@code standbypb.Standby}, which etcd does not have. */
 public final class StandbyCalls {

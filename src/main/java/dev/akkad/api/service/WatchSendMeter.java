@@ -1,6 +1,6 @@
 package dev.akkad.api.service;
 
-import dev.akkad.member.WatchListener.WatchResponse;
+import dev.akkad.member.client.WatchListener.WatchResponse;
 import dev.akkad.member.health.meter.WatchMeters;
 
 /**

@@ -14,7 +14,7 @@
  *
  * <p>No other package divides the heap. What the data take is counted in {@code machine.heap}. Nothing here has a
  * clock: time passes as the client port calls {@link dev.akkad.base.heap.Holder#onSecond}. A put for which the data
- * have no room is refused by {@code member.node.HeapRoom}.
+ * have no room is refused by {@code member.client.admission.HeapRoom}.
  */
 @NullMarked
 package dev.akkad.base.heap;

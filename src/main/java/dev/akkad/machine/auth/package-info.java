@@ -3,7 +3,7 @@
  *
  * <p>Start with {@link dev.akkad.machine.auth.Accounts}: all users and roles at one auth revision, and the check
  * whether a user may access a key range. Which permission a request needs is decided in {@code machine.AuthRules};
- * passwords and tokens are handled in {@code member.auth}.
+ * passwords and tokens are handled in {@code member.client.auth}.
  */
 @NullMarked
 package dev.akkad.machine.auth;

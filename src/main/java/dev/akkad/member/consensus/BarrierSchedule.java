@@ -1,7 +1,7 @@
 package dev.akkad.member.consensus;
 
-import dev.akkad.member.runtime.state.MachineState;
-import dev.akkad.member.runtime.state.MemberEnvironment;
+import dev.akkad.member.keyspace.state.MachineState;
+import dev.akkad.member.runtime.environment.MemberEnvironment;
 import dev.akkad.raft.Input;
 import dev.akkad.raft.Raft;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package dev.akkad.member.consensus;
 
+import dev.akkad.member.peer.state.Connections;
+import dev.akkad.member.runtime.environment.MemberEnvironment;
 import dev.akkad.member.runtime.settings.MemberSettings;
-import dev.akkad.member.runtime.state.Connections;
-import dev.akkad.member.runtime.state.MemberEnvironment;
 import dev.akkad.member.runtime.time.Clock;
 import dev.akkad.raft.Input;
 import dev.akkad.raft.Raft;

@@ -2,7 +2,7 @@ package dev.akkad.member.consensus;
 
 import dev.akkad.member.consensus.journal.JournalLogs;
 import dev.akkad.member.health.meter.RaftMeters;
-import dev.akkad.member.runtime.state.MemberEnvironment;
+import dev.akkad.member.runtime.environment.MemberEnvironment;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -2,10 +2,10 @@ package dev.akkad.member.consensus;
 
 import akka.actor.typed.ActorRef;
 import dev.akkad.member.consensus.snapshot.SnapshotAdoption;
+import dev.akkad.member.keyspace.state.MachineState;
 import dev.akkad.member.runtime.protocol.GuardianCommand;
 import dev.akkad.member.runtime.protocol.KeyspaceCommand;
 import dev.akkad.member.runtime.protocol.RaftCommand;
-import dev.akkad.member.runtime.state.MachineState;
 import dev.akkad.raft.Entry;
 import dev.akkad.raft.Input;
 import dev.akkad.raft.Message;

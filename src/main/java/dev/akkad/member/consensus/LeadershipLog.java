@@ -1,10 +1,10 @@
 package dev.akkad.member.consensus;
 
+import dev.akkad.member.consensus.state.CommitStall;
 import dev.akkad.member.health.meter.Elections;
 import dev.akkad.member.health.meter.Pauses;
+import dev.akkad.member.runtime.environment.MemberEnvironment;
 import dev.akkad.member.runtime.settings.MemberSettings;
-import dev.akkad.member.runtime.state.CommitStall;
-import dev.akkad.member.runtime.state.MemberEnvironment;
 import dev.akkad.raft.Message;
 import dev.akkad.raft.Raft;
 import java.time.Duration;

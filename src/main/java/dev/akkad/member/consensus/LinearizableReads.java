@@ -1,10 +1,10 @@
 package dev.akkad.member.consensus;
 
-import dev.akkad.member.runtime.state.ConfirmedRound;
-import dev.akkad.member.runtime.state.InFlight;
-import dev.akkad.member.runtime.state.MachineState;
-import dev.akkad.member.runtime.state.MemberEnvironment;
-import dev.akkad.member.runtime.state.PendingRead;
+import dev.akkad.member.client.pending.ConfirmedRound;
+import dev.akkad.member.client.pending.InFlight;
+import dev.akkad.member.client.pending.PendingRead;
+import dev.akkad.member.keyspace.state.MachineState;
+import dev.akkad.member.runtime.environment.MemberEnvironment;
 import dev.akkad.raft.Input;
 import dev.akkad.raft.Raft;
 import dev.akkad.raft.Step;

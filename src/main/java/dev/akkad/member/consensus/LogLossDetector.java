@@ -1,9 +1,9 @@
 package dev.akkad.member.consensus;
 
 import akka.actor.typed.ActorRef;
-import dev.akkad.member.ExitReason;
 import dev.akkad.member.runtime.protocol.GuardianCommand;
 import dev.akkad.member.runtime.settings.AutopilotSettings;
+import dev.akkad.member.runtime.supervision.ExitReason;
 import dev.akkad.raft.Message;
 import dev.akkad.raft.Raft;
 import dev.akkad.raft.Step;

@@ -1,13 +1,13 @@
 package dev.akkad.member.consensus;
 
+import dev.akkad.member.client.pending.InFlight;
+import dev.akkad.member.consensus.state.RaftState;
 import dev.akkad.member.health.meter.Drops;
+import dev.akkad.member.keyspace.state.MachineState;
+import dev.akkad.member.peer.state.PeerReports;
+import dev.akkad.member.runtime.environment.MemberEnvironment;
 import dev.akkad.member.runtime.settings.MemberSettings;
 import dev.akkad.member.runtime.settings.QueueLimits;
-import dev.akkad.member.runtime.state.InFlight;
-import dev.akkad.member.runtime.state.MachineState;
-import dev.akkad.member.runtime.state.MemberEnvironment;
-import dev.akkad.member.runtime.state.PeerReports;
-import dev.akkad.member.runtime.state.RaftState;
 import dev.akkad.raft.Message;
 import dev.akkad.raft.Raft;
 import dev.akkad.raft.RoleName;

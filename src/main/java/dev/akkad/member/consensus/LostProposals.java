@@ -2,9 +2,9 @@ package dev.akkad.member.consensus;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.wire.EntryCodec;
-import dev.akkad.member.runtime.state.InFlight;
-import dev.akkad.member.runtime.state.PendingRequests;
-import dev.akkad.member.runtime.state.Proposal;
+import dev.akkad.member.client.pending.InFlight;
+import dev.akkad.member.client.pending.PendingRequests;
+import dev.akkad.member.client.pending.Proposal;
 import dev.akkad.raft.Entry;
 import dev.akkad.raft.Raft;
 import java.util.List;

@@ -2,11 +2,11 @@ package dev.akkad.member.consensus;
 
 import akka.actor.typed.ActorRef;
 import dev.akkad.base.Bytes;
+import dev.akkad.member.client.pending.InFlight;
+import dev.akkad.member.client.pending.PendingRequests;
+import dev.akkad.member.client.pending.Proposal;
+import dev.akkad.member.runtime.environment.MemberEnvironment;
 import dev.akkad.member.runtime.protocol.RaftCommand;
-import dev.akkad.member.runtime.state.InFlight;
-import dev.akkad.member.runtime.state.MemberEnvironment;
-import dev.akkad.member.runtime.state.PendingRequests;
-import dev.akkad.member.runtime.state.Proposal;
 import dev.akkad.raft.Input;
 import dev.akkad.raft.Raft;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package dev.akkad.member.consensus;
 
 import akka.actor.typed.ActorRef;
+import dev.akkad.member.consensus.state.MutableRaftState;
+import dev.akkad.member.consensus.state.RaftView;
 import dev.akkad.member.health.meter.RaftMeters;
+import dev.akkad.member.keyspace.state.MachineState;
+import dev.akkad.member.runtime.environment.MemberEnvironment;
 import dev.akkad.member.runtime.protocol.GuardianCommand;
-import dev.akkad.member.runtime.state.MachineState;
-import dev.akkad.member.runtime.state.MemberEnvironment;
-import dev.akkad.member.runtime.state.MutableRaftState;
-import dev.akkad.member.runtime.state.RaftView;
 import dev.akkad.raft.Raft;
 import dev.akkad.raft.WitnessState;
 

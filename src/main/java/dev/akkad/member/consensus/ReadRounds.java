@@ -1,8 +1,8 @@
 package dev.akkad.member.consensus;
 
+import dev.akkad.member.client.pending.ConfirmedRound;
+import dev.akkad.member.client.pending.PendingRead;
 import dev.akkad.member.health.meter.ReadMeters;
-import dev.akkad.member.runtime.state.ConfirmedRound;
-import dev.akkad.member.runtime.state.PendingRead;
 import dev.akkad.raft.Step;
 import java.util.ArrayList;
 import java.util.Iterator;

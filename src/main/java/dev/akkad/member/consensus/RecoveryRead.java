@@ -1,6 +1,6 @@
 package dev.akkad.member.consensus;
 
-import dev.akkad.member.runtime.state.MemberEnvironment;
+import dev.akkad.member.runtime.environment.MemberEnvironment;
 import dev.akkad.raft.Input;
 import dev.akkad.raft.Raft;
 import dev.akkad.raft.Step;

@@ -3,7 +3,7 @@ package dev.akkad.member.keyspace;
 import dev.akkad.machine.Applied;
 import dev.akkad.machine.kv.ReadBudget;
 import dev.akkad.machine.request.Request;
-import dev.akkad.member.runtime.state.InFlight;
+import dev.akkad.member.client.pending.InFlight;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -3,8 +3,8 @@ package dev.akkad.member.keyspace;
 import dev.akkad.base.heap.HeapPlan;
 import dev.akkad.base.heap.ReadPins;
 import dev.akkad.machine.Machine;
-import dev.akkad.member.runtime.state.MachineState;
-import dev.akkad.member.runtime.state.MemberEnvironment;
+import dev.akkad.member.keyspace.state.MachineState;
+import dev.akkad.member.runtime.environment.MemberEnvironment;
 import dev.akkad.store.records.CheckpointStore;
 import java.util.function.Predicate;
 

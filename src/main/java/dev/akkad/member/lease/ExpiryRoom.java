@@ -1,8 +1,8 @@
 package dev.akkad.member.lease;
 
 import dev.akkad.machine.Machine;
-import dev.akkad.member.runtime.state.DeleteRoom;
-import dev.akkad.member.runtime.state.MachineState;
+import dev.akkad.member.keyspace.state.MachineState;
+import dev.akkad.member.peer.state.DeleteRoom;
 import dev.akkad.member.runtime.time.Clock;
 import java.util.HashMap;
 import java.util.HashSet;

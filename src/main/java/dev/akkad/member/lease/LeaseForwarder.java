@@ -2,12 +2,12 @@ package dev.akkad.member.lease;
 
 import static dev.akkad.member.lease.LeaseCallers.LOCAL;
 
+import dev.akkad.member.client.pending.InFlight;
+import dev.akkad.member.consensus.state.RaftState;
 import dev.akkad.member.peer.codec.PeerMessage;
 import dev.akkad.member.runtime.protocol.LeaseCommand;
 import dev.akkad.member.runtime.protocol.LeaseCommand.KeepAlive;
 import dev.akkad.member.runtime.protocol.LeaseCommand.TimeToLive;
-import dev.akkad.member.runtime.state.InFlight;
-import dev.akkad.member.runtime.state.RaftState;
 import java.util.List;
 import java.util.SortedMap;
 

@@ -5,8 +5,8 @@ import dev.akkad.member.health.meter.Drops;
 import dev.akkad.member.peer.codec.PeerCodec;
 import dev.akkad.member.peer.codec.PeerMessage;
 import dev.akkad.member.peer.remote.PeerTransport.Lane;
-import dev.akkad.member.runtime.state.MemberEnvironment;
-import dev.akkad.member.runtime.state.PeerState;
+import dev.akkad.member.peer.state.PeerState;
+import dev.akkad.member.runtime.environment.MemberEnvironment;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

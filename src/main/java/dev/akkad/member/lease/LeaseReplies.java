@@ -7,13 +7,13 @@ import dev.akkad.machine.Machine;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Response;
-import dev.akkad.member.ResponseBudget;
+import dev.akkad.member.client.ResponseBudget;
+import dev.akkad.member.client.pending.InFlight;
+import dev.akkad.member.keyspace.state.MachineState;
 import dev.akkad.member.peer.codec.PeerMessage;
 import dev.akkad.member.runtime.protocol.LeaseCommand;
 import dev.akkad.member.runtime.protocol.LeaseCommand.KeepAlive;
 import dev.akkad.member.runtime.protocol.LeaseCommand.TimeToLive;
-import dev.akkad.member.runtime.state.InFlight;
-import dev.akkad.member.runtime.state.MachineState;
 import java.util.List;
 
 /** Answers a lease call where it came from: a {@link LeaseCallers#LOCAL} client, or the member that forwarded it. */

@@ -2,7 +2,7 @@ package dev.akkad.member.membership;
 
 import dev.akkad.machine.request.MemberChange;
 import dev.akkad.machine.request.MemberRecord;
-import dev.akkad.member.runtime.state.Connections;
+import dev.akkad.member.peer.state.Connections;
 import java.time.Duration;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package dev.akkad.member.membership;
 
-import dev.akkad.member.runtime.state.PeerReplicas;
+import dev.akkad.member.peer.state.PeerReplicas;
 import dev.akkad.raft.Raft;
 
 /** The replicas among the learners of the membership in force. */

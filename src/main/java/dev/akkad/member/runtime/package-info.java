@@ -1,7 +1,9 @@
 /**
- * What all actors of a member run on: its {@code settings}, its {@code time}, the threads and mailboxes of its
- * {@code system}, and {@code supervision}. Their messages are in {@code protocol}, and what outlives their restarts is
- * in {@code state}.
+ * What all actors of a member run on: its {@code settings}, its {@code time} and {@code environment}, the threads and
+ * mailboxes of its {@code system}, and {@code supervision}.
+ *
+ * <p>{@link dev.akkad.member.runtime.MemberContext} gathers the state that outlives the actors' restarts. Each actor is
+ * given only the parts that it uses.
  */
 @NullMarked
 package dev.akkad.member.runtime;

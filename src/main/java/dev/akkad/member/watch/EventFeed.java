@@ -3,7 +3,7 @@ package dev.akkad.member.watch;
 import dev.akkad.base.Checks;
 import dev.akkad.base.heap.ReadPins;
 import dev.akkad.base.heap.WatchMemory;
-import dev.akkad.member.WatchListener.WatchEvent;
+import dev.akkad.member.client.WatchListener.WatchEvent;
 import dev.akkad.member.watch.HubReply.WatcherEvents;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,7 +1,7 @@
 package dev.akkad.member.watch;
 
-import dev.akkad.member.WatchListener.WatchEvent;
-import dev.akkad.member.WatchListener.WatchResponse;
+import dev.akkad.member.client.WatchListener.WatchEvent;
+import dev.akkad.member.client.WatchListener.WatchResponse;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package dev.akkad.member.watch;
 
 import dev.akkad.base.heap.ReadPins;
-import dev.akkad.member.WatchListener;
-import dev.akkad.member.WatchListener.WatchEvent;
+import dev.akkad.member.client.WatchListener;
+import dev.akkad.member.client.WatchListener.WatchEvent;
 import java.util.List;
 import java.util.function.Consumer;
 

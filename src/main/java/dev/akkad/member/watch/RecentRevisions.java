@@ -3,7 +3,7 @@ package dev.akkad.member.watch;
 import dev.akkad.base.heap.HeapPlan;
 import dev.akkad.machine.mvcc.Event;
 import dev.akkad.machine.mvcc.KeyValue;
-import dev.akkad.member.WatchListener.WatchEvent;
+import dev.akkad.member.client.WatchListener.WatchEvent;
 import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package dev.akkad.member.watch;
 
-import dev.akkad.member.WatchListener.WatchEvent;
+import dev.akkad.member.client.WatchListener.WatchEvent;
 import java.util.List;
 
 /** The size of watch responses in protobuf's encoding, computed without encoding them. */

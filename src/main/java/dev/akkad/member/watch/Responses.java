@@ -1,8 +1,8 @@
 package dev.akkad.member.watch;
 
-import dev.akkad.member.WatchListener;
-import dev.akkad.member.WatchListener.WatchEvent;
-import dev.akkad.member.WatchListener.WatchResponse;
+import dev.akkad.member.client.WatchListener;
+import dev.akkad.member.client.WatchListener.WatchEvent;
+import dev.akkad.member.client.WatchListener.WatchResponse;
 import java.util.List;
 
 /** Factories for each kind of watch response. */

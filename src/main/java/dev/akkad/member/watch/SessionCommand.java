@@ -1,7 +1,7 @@
 package dev.akkad.member.watch;
 
 import dev.akkad.machine.request.EtcdError;
-import dev.akkad.member.WatchStream;
+import dev.akkad.member.client.WatchStream;
 import java.util.function.Consumer;
 
 /**

@@ -2,7 +2,7 @@ package dev.akkad.member.watch;
 
 import dev.akkad.base.heap.ReadPins;
 import dev.akkad.machine.request.EtcdError;
-import dev.akkad.member.WatchListener.WatchResponse;
+import dev.akkad.member.client.WatchListener.WatchResponse;
 
 /** The side effects of {@link SessionState}. None may call back into the state. One that throws is repeated. */
 interface SessionPorts {
@@ -23,7 +23,7 @@ interface SessionPorts {
     /** Reports changes in the numbers of watchers, catching-up watchers and queued events. */
     default void changed(int watchers, int slowWatchers, int pendingEvents) {}
 
-    /** See {@link dev.akkad.member.WatchListener#wantsBatches}. */
+    /** See {@link dev.akkad.member.client.WatchListener#wantsBatches}. */
     default boolean wantsBatches() {
         return false;
     }

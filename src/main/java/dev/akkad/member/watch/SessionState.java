@@ -1,7 +1,7 @@
 package dev.akkad.member.watch;
 
 import dev.akkad.machine.request.EtcdError;
-import dev.akkad.member.WatchListener.WatchResponse;
+import dev.akkad.member.client.WatchListener.WatchResponse;
 import dev.akkad.member.watch.SessionCommand.AddCredit;
 import dev.akkad.member.watch.SessionCommand.Cancel;
 import dev.akkad.member.watch.SessionCommand.Close;

@@ -1,6 +1,6 @@
 package dev.akkad.member.watch;
 
-import dev.akkad.member.WatchListener;
+import dev.akkad.member.client.WatchListener;
 import java.util.function.Consumer;
 
 /** Messages to {@link WatchSessions}. */

@@ -1,6 +1,6 @@
 package dev.akkad.member.watch;
 
-import dev.akkad.member.WatchListener.WatchEvent;
+import dev.akkad.member.client.WatchListener.WatchEvent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.PrimitiveIterator;

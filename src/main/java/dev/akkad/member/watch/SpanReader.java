@@ -1,7 +1,7 @@
 package dev.akkad.member.watch;
 
 import dev.akkad.base.heap.WatchMemory;
-import dev.akkad.member.WatchListener.WatchEvent;
+import dev.akkad.member.client.WatchListener.WatchEvent;
 import org.jspecify.annotations.Nullable;
 
 /**

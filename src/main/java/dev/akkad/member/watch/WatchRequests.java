@@ -3,7 +3,7 @@ package dev.akkad.member.watch;
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.mvcc.KeyRange;
 import dev.akkad.machine.request.EtcdError;
-import dev.akkad.member.WatchStream;
+import dev.akkad.member.client.WatchStream;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package dev.akkad.member.watch;
 
 import akka.actor.typed.ActorRef;
-import dev.akkad.member.WatchListener;
-import dev.akkad.member.WatchStream;
+import dev.akkad.member.client.WatchListener;
+import dev.akkad.member.client.WatchStream;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package dev.akkad.member.watch;
 
 import dev.akkad.base.heap.ReadPins;
-import dev.akkad.member.WatchStream;
+import dev.akkad.member.client.WatchStream;
 import org.jspecify.annotations.Nullable;
 
 /** One watcher of a stream and its position. */

@@ -3,7 +3,7 @@ package dev.akkad.server.config;
 import static dev.akkad.base.Checks.require;
 
 import dev.akkad.base.tls.KeyFiles;
-import dev.akkad.member.auth.JwtSigner;
+import dev.akkad.member.client.auth.JwtSigner;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.PublicKey;

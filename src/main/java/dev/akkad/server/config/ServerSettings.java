@@ -1,6 +1,6 @@
 package dev.akkad.server.config;
 
-import dev.akkad.member.auth.AuthSettings;
+import dev.akkad.member.client.auth.AuthSettings;
 import dev.akkad.member.membership.recovery.RecoverySettings;
 import dev.akkad.member.runtime.settings.MemberSettings;
 import dev.akkad.server.flags.CommandLine;

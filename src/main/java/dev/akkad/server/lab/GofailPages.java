@@ -1,6 +1,6 @@
 package dev.akkad.server.lab;
 
-import dev.akkad.member.FaultApi.Answer;
+import dev.akkad.member.client.FaultApi.Answer;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 

@@ -2,11 +2,11 @@ package dev.akkad.server.lab;
 
 import dev.akkad.base.DaemonThreads;
 import dev.akkad.machine.request.MemberRecord;
-import dev.akkad.member.FaultApi;
-import dev.akkad.member.node.Inspection;
-import dev.akkad.member.node.PortDecorator;
+import dev.akkad.member.PortDecorator;
+import dev.akkad.member.client.FaultApi;
+import dev.akkad.member.client.calls.Inspection;
 import dev.akkad.member.peer.remote.PeerTransport;
-import dev.akkad.member.runtime.state.MemberPorts;
+import dev.akkad.member.runtime.environment.MemberPorts;
 import dev.akkad.member.runtime.supervision.ActorKiller;
 import dev.akkad.member.runtime.supervision.ActorKind;
 import dev.akkad.member.runtime.time.Clock;

@@ -1,7 +1,7 @@
 package dev.akkad.server.lab;
 
 import dev.akkad.machine.request.MemberRecord;
-import dev.akkad.member.FaultApi;
+import dev.akkad.member.client.FaultApi;
 import dev.akkad.member.runtime.supervision.ActorKind;
 import java.util.ArrayList;
 import java.util.Arrays;

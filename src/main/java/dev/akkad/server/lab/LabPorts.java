@@ -2,7 +2,7 @@ package dev.akkad.server.lab;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.request.MemberRecord;
-import dev.akkad.member.runtime.state.MemberPorts;
+import dev.akkad.member.runtime.environment.MemberPorts;
 import dev.akkad.store.records.CheckpointStore;
 import dev.akkad.store.state.TableStore;
 import java.io.IOException;

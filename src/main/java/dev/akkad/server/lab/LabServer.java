@@ -2,7 +2,7 @@ package dev.akkad.server.lab;
 
 import dev.akkad.base.net.http.RequestHead;
 import dev.akkad.base.net.http.SimpleServer;
-import dev.akkad.member.FaultApi.Answer;
+import dev.akkad.member.client.FaultApi.Answer;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import java.io.IOException;
 import java.net.InetSocketAddress;

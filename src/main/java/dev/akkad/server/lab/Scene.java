@@ -4,12 +4,12 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.akkad.base.EnumNames;
-import dev.akkad.member.Member;
-import dev.akkad.member.MemberStatus;
+import dev.akkad.member.client.Member;
+import dev.akkad.member.client.MemberStatus;
+import dev.akkad.member.client.calls.Inspection;
+import dev.akkad.member.consensus.state.LogTail;
 import dev.akkad.member.health.meter.RaftMeters;
 import dev.akkad.member.health.verdict.PairStatus;
-import dev.akkad.member.node.Inspection;
-import dev.akkad.member.runtime.state.LogTail;
 import dev.akkad.raft.WitnessState;
 import java.util.concurrent.TimeUnit;
 

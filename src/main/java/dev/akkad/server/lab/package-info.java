@@ -11,7 +11,7 @@
  *    └─ LabTransport, LabJournal, LabStore, LabPorts, PauseInterceptor   decorators that apply them
  * </pre>
  *
- * <p>The lab only decorates a member's ports ({@link dev.akkad.member.node.PortDecorator}); the member's code never
+ * <p>The lab only decorates a member's ports ({@link dev.akkad.member.PortDecorator}); the member's code never
  * checks for it. Only {@code LabHook} in {@code server} refers to this package, and a member without the flag loads
  * none of its classes ({@code LabIT} checks that).
  */

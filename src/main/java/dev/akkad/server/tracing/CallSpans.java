@@ -7,7 +7,7 @@ import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
 import dev.akkad.machine.wire.GrpcCode;
 import dev.akkad.machine.wire.GrpcError;
-import dev.akkad.member.WatchStream;
+import dev.akkad.member.client.WatchStream;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanKind;
 import io.opentelemetry.api.trace.StatusCode;

@@ -4,7 +4,7 @@ import dev.akkad.base.Bytes;
 import dev.akkad.machine.mvcc.KeyRange;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.RequestKeys;
-import dev.akkad.member.WatchStream;
+import dev.akkad.member.client.WatchStream;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.Tracer;
 import io.opentelemetry.context.Context;

@@ -1,8 +1,8 @@
 package dev.akkad.sim.autopilot;
 
 import dev.akkad.machine.request.Request;
-import dev.akkad.member.ExitReason;
 import dev.akkad.member.runtime.settings.AutopilotSettings;
+import dev.akkad.member.runtime.supervision.ExitReason;
 import dev.akkad.raft.Membership;
 import dev.akkad.sim.check.Action;
 import dev.akkad.sim.judge.Recovery;

@@ -56,7 +56,7 @@ final class Intruder extends PilotHost {
     }
 
     @Override
-    public void startMember(Map<String, Long> witnessed) {
+    public void startMember(Map<String, Long> nonces) {
         // It stays silent.
     }
 

@@ -12,7 +12,7 @@ import dev.akkad.machine.request.Response;
 import dev.akkad.machine.request.StandbyRequest;
 import dev.akkad.machine.request.StandbyState;
 import dev.akkad.machine.request.StandbyState.Mode;
-import dev.akkad.member.MemberAccess;
+import dev.akkad.member.client.MemberAccess;
 import dev.akkad.sim.check.Prose;
 import dev.akkad.sim.judge.Judge;
 import dev.akkad.sim.options.Setting;

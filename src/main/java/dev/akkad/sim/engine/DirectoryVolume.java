@@ -1,8 +1,8 @@
 package dev.akkad.sim.engine;
 
 import dev.akkad.machine.lineage.Lineage;
-import dev.akkad.member.node.DiskPorts;
-import dev.akkad.member.node.HostedMember;
+import dev.akkad.member.DiskPorts;
+import dev.akkad.member.HostedMember;
 import dev.akkad.server.MemberWiring;
 import dev.akkad.server.config.ServerSettings;
 import dev.akkad.store.DataDir;

@@ -2,7 +2,7 @@ package dev.akkad.sim.engine;
 
 import dev.akkad.api.call.AnswerLoss;
 import dev.akkad.embed.AkkadException;
-import dev.akkad.member.ExitReason;
+import dev.akkad.member.runtime.supervision.ExitReason;
 import dev.akkad.server.MemberWiring;
 import dev.akkad.server.config.ServerSettings;
 import dev.akkad.server.flags.StartupException;

@@ -4,7 +4,7 @@ import akka.actor.BootstrapSetup;
 import akka.actor.typed.ActorSystem;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import dev.akkad.member.node.HostedMember;
+import dev.akkad.member.HostedMember;
 import dev.akkad.member.runtime.protocol.GuardianCommand;
 import java.lang.reflect.Field;
 import java.util.Map;

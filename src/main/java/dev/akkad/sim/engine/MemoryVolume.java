@@ -1,8 +1,8 @@
 package dev.akkad.sim.engine;
 
+import dev.akkad.member.runtime.environment.MemberPorts;
+import dev.akkad.member.runtime.environment.MemoryPorts;
 import dev.akkad.member.runtime.settings.MemberSettings;
-import dev.akkad.member.runtime.state.MemberPorts;
-import dev.akkad.member.runtime.state.MemoryPorts;
 import dev.akkad.store.memory.DataDirectory;
 import dev.akkad.store.memory.Disk;
 import dev.akkad.store.memory.DiskListener;

@@ -1,8 +1,8 @@
 package dev.akkad.sim.engine;
 
-import dev.akkad.member.node.HostedMember;
+import dev.akkad.member.HostedMember;
+import dev.akkad.member.runtime.environment.MemberPorts;
 import dev.akkad.member.runtime.settings.MemberSettings;
-import dev.akkad.member.runtime.state.MemberPorts;
 import dev.akkad.member.runtime.system.RequestIds;
 import dev.akkad.member.runtime.system.SystemClock;
 import dev.akkad.store.journal.JournalLog;

@@ -2,10 +2,10 @@ package dev.akkad.sim.invariants;
 
 import dev.akkad.base.SizeLimits;
 import dev.akkad.base.heap.HeapPlan;
-import dev.akkad.member.WatchListener.WatchEvent;
-import dev.akkad.member.WatchListener.WatchResponse;
+import dev.akkad.member.HostedMember;
+import dev.akkad.member.client.WatchListener.WatchEvent;
+import dev.akkad.member.client.WatchListener.WatchResponse;
 import dev.akkad.member.health.meter.WatchMeters;
-import dev.akkad.member.node.HostedMember;
 import dev.akkad.member.runtime.settings.MemberSettings;
 import dev.akkad.member.runtime.settings.QueueLimits;
 import dev.akkad.raft.Message;

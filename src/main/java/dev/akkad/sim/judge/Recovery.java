@@ -2,7 +2,7 @@ package dev.akkad.sim.judge;
 
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Response;
-import dev.akkad.member.MemberStatus;
+import dev.akkad.member.client.MemberStatus;
 import dev.akkad.raft.Membership;
 import dev.akkad.sim.check.Prose;
 import dev.akkad.sim.options.Fault;

@@ -8,7 +8,7 @@ import dev.akkad.machine.request.StandbyRequest;
 import dev.akkad.machine.request.StandbyState;
 import dev.akkad.machine.storage.LineageRecords;
 import dev.akkad.machine.storage.MachineStore;
-import dev.akkad.member.ExitReason;
+import dev.akkad.member.runtime.supervision.ExitReason;
 import dev.akkad.sim.script.Stage;
 import dev.akkad.sim.world.SimMember;
 import dev.akkad.store.directory.Supersession;

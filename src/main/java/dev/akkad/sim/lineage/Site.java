@@ -2,15 +2,15 @@ package dev.akkad.sim.lineage;
 
 import dev.akkad.base.EnumNames;
 import dev.akkad.machine.request.Outcome;
-import dev.akkad.member.ExitReason;
+import dev.akkad.member.HostedMember;
+import dev.akkad.member.client.calls.MemberNode;
 import dev.akkad.member.membership.autopilot.Admissions;
 import dev.akkad.member.membership.join.JoinHandler;
 import dev.akkad.member.membership.join.Pilot;
-import dev.akkad.member.node.HostedMember;
-import dev.akkad.member.node.MemberNode;
+import dev.akkad.member.runtime.environment.MemberPorts;
+import dev.akkad.member.runtime.environment.MemoryPorts;
 import dev.akkad.member.runtime.settings.MemberSettings;
-import dev.akkad.member.runtime.state.MemberPorts;
-import dev.akkad.member.runtime.state.MemoryPorts;
+import dev.akkad.member.runtime.supervision.ExitReason;
 import dev.akkad.member.runtime.system.RequestIds;
 import dev.akkad.sim.loop.Host;
 import dev.akkad.sim.loop.SimClock;
@@ -158,7 +158,7 @@ final class Site extends PilotHost {
     }
 
     @Override
-    public void startMember(Map<String, Long> witnessed) {
+    public void startMember(Map<String, Long> nonces) {
         if (volume.hasLog && volume.supersession.isPresent()) {
             unsafe("starts on superseded data");
         }
@@ -190,7 +190,7 @@ final class Site extends PilotHost {
                 sites.random.split());
         Admissions admissions = node().admissions();
         admissions.connect(world.joins().transport(address(), host), () -> false);
-        admissions.founded(witnessed);
+        admissions.founded(nonces);
         admissions
                 .summonses()
                 .obey(Set.copyOf(dismissed), found -> later(Duration.ZERO, () -> pilot().onSuperseded(found)));

@@ -1,6 +1,6 @@
 package dev.akkad.sim.lineage;
 
-import dev.akkad.member.ExitReason;
+import dev.akkad.member.runtime.supervision.ExitReason;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.SortedSet;

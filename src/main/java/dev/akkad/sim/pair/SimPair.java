@@ -1,9 +1,9 @@
 package dev.akkad.sim.pair;
 
 import dev.akkad.machine.lineage.Lineage;
-import dev.akkad.member.ExitReason;
 import dev.akkad.member.health.verdict.PairStatus;
 import dev.akkad.member.membership.recovery.RecoverySettings;
+import dev.akkad.member.runtime.supervision.ExitReason;
 import dev.akkad.raft.Membership;
 import dev.akkad.sim.loop.Host;
 import dev.akkad.sim.options.Setting;

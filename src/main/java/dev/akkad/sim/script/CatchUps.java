@@ -1,7 +1,7 @@
 package dev.akkad.sim.script;
 
 import dev.akkad.machine.request.MemberChange;
-import dev.akkad.member.node.HostedMember;
+import dev.akkad.member.HostedMember;
 import dev.akkad.sim.report.Findings;
 import dev.akkad.sim.workload.Question;
 import dev.akkad.sim.world.SimMember;

@@ -2,8 +2,8 @@ package dev.akkad.sim.workload;
 
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
-import dev.akkad.member.MemberAccess;
-import dev.akkad.member.Reply;
+import dev.akkad.member.client.MemberAccess;
+import dev.akkad.member.client.Reply;
 
 /** One call of a client to a member. */
 @FunctionalInterface

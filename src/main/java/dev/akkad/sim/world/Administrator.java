@@ -5,7 +5,7 @@ import dev.akkad.machine.request.AuthRequest;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
-import dev.akkad.member.auth.Credentials;
+import dev.akkad.member.client.auth.Credentials;
 import dev.akkad.sim.check.Action;
 import dev.akkad.sim.options.Setting;
 import dev.akkad.sim.report.Findings;

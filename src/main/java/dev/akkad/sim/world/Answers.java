@@ -4,7 +4,7 @@ import dev.akkad.machine.Machine;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
-import dev.akkad.member.ResponseBudget;
+import dev.akkad.member.client.ResponseBudget;
 import dev.akkad.sim.loop.Host;
 import dev.akkad.sim.options.Setting;
 import dev.akkad.sim.report.Findings;

@@ -2,8 +2,8 @@ package dev.akkad.sim.world;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.request.EtcdError;
-import dev.akkad.member.SnapshotStream;
-import dev.akkad.member.SnapshotStreamListener;
+import dev.akkad.member.client.SnapshotStream;
+import dev.akkad.member.client.SnapshotStreamListener;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 

@@ -4,7 +4,7 @@ import dev.akkad.base.Bytes;
 import dev.akkad.machine.mvcc.KeyValue;
 import dev.akkad.machine.mvcc.KeyValueCodec;
 import dev.akkad.machine.mvcc.Revision;
-import dev.akkad.member.ExitReason;
+import dev.akkad.member.runtime.supervision.ExitReason;
 import dev.akkad.sim.check.Action;
 import dev.akkad.sim.workload.Question;
 import dev.akkad.sim.workload.Requests;

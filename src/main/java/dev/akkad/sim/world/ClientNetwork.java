@@ -1,8 +1,8 @@
 package dev.akkad.sim.world;
 
 import dev.akkad.machine.request.Outcome;
-import dev.akkad.member.MemberAccess;
-import dev.akkad.member.Reply;
+import dev.akkad.member.client.MemberAccess;
+import dev.akkad.member.client.Reply;
 import dev.akkad.sim.loop.Host;
 import dev.akkad.sim.options.Setting;
 import dev.akkad.sim.workload.Question;

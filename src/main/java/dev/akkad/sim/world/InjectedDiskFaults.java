@@ -1,6 +1,6 @@
 package dev.akkad.sim.world;
 
-import dev.akkad.member.runtime.state.DeleteRoom;
+import dev.akkad.member.peer.state.DeleteRoom;
 import dev.akkad.sim.options.Setting;
 import dev.akkad.store.level.NoSpaceException;
 import dev.akkad.store.level.SpaceGuard;

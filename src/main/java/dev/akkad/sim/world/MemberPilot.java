@@ -1,10 +1,10 @@
 package dev.akkad.sim.world;
 
 import dev.akkad.machine.request.MemberRecord;
-import dev.akkad.member.ExitReason;
 import dev.akkad.member.membership.join.JoinHandler;
 import dev.akkad.member.membership.join.Pilot;
 import dev.akkad.member.runtime.settings.JoinSecret;
+import dev.akkad.member.runtime.supervision.ExitReason;
 import dev.akkad.sim.loop.Host;
 import dev.akkad.store.directory.Identity;
 import java.io.IOException;
@@ -49,11 +49,11 @@ public final class MemberPilot extends PilotHost {
     }
 
     @Override
-    public void startMember(Map<String, Long> witnessed) {
+    public void startMember(Map<String, Long> nonces) {
         hasServed = false;
         member.startProcess();
         member.node().admissions().connect(world.joins().transport(address(), member.host()), () -> false);
-        member.node().admissions().founded(witnessed);
+        member.node().admissions().founded(nonces);
     }
 
     @Override

@@ -1,7 +1,7 @@
 package dev.akkad.sim.world;
 
 import dev.akkad.machine.request.MemberRecord;
-import dev.akkad.member.runtime.state.MemberPorts;
+import dev.akkad.member.runtime.environment.MemberPorts;
 import java.util.List;
 
 /** Gossip decides nothing, and is not simulated. */

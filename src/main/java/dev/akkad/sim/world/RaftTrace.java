@@ -1,11 +1,11 @@
 package dev.akkad.sim.world;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.member.MemberStatus;
+import dev.akkad.member.HostedMember;
+import dev.akkad.member.client.MemberStatus;
+import dev.akkad.member.consensus.state.LogTail;
 import dev.akkad.member.health.meter.RaftMeters;
-import dev.akkad.member.node.HostedMember;
 import dev.akkad.member.peer.codec.RaftLabel;
-import dev.akkad.member.runtime.state.LogTail;
 import dev.akkad.raft.RaftLog;
 import dev.akkad.sim.network.Network;
 import dev.akkad.sim.options.Setting;

@@ -1,7 +1,7 @@
 package dev.akkad.sim.world;
 
 import dev.akkad.machine.request.MemberRecord;
-import dev.akkad.member.auth.AuthSettings;
+import dev.akkad.member.client.auth.AuthSettings;
 import dev.akkad.member.runtime.settings.AutopilotSettings;
 import dev.akkad.member.runtime.settings.MemberSettings;
 import dev.akkad.sim.options.DataLoss;

@@ -1,6 +1,6 @@
 package dev.akkad.sim.world;
 
-import dev.akkad.member.runtime.state.MemberPorts;
+import dev.akkad.member.runtime.environment.MemberPorts;
 import dev.akkad.sim.loop.Host;
 import dev.akkad.sim.options.Setting;
 import dev.akkad.store.records.CheckpointStore;

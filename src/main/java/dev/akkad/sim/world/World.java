@@ -2,7 +2,7 @@ package dev.akkad.sim.world;
 
 import dev.akkad.machine.mvcc.KeyValue;
 import dev.akkad.machine.request.MemberRecord;
-import dev.akkad.member.MemberStatus;
+import dev.akkad.member.client.MemberStatus;
 import dev.akkad.sim.check.History;
 import dev.akkad.sim.check.Op;
 import dev.akkad.sim.invariants.Bounds;

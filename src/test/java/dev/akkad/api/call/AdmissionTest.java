@@ -25,7 +25,7 @@ import dev.akkad.machine.wire.pb.etcdserverpb.PutRequest;
 import dev.akkad.machine.wire.pb.etcdserverpb.RangeRequest;
 import dev.akkad.machine.wire.pb.etcdserverpb.RequestOp;
 import dev.akkad.machine.wire.pb.etcdserverpb.TxnRequest;
-import dev.akkad.member.Reply;
+import dev.akkad.member.client.Reply;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.ArrayList;
 import java.util.List;

@@ -8,7 +8,7 @@ import dev.akkad.api.PortFixture;
 import dev.akkad.api.RawHttp2;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Response;
-import dev.akkad.member.Reply;
+import dev.akkad.member.client.Reply;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;

@@ -11,7 +11,7 @@ import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.wire.GrpcErrors;
 import dev.akkad.machine.wire.pb.etcdserverpb.WatchCreateRequest;
 import dev.akkad.machine.wire.pb.etcdserverpb.WatchRequest;
-import dev.akkad.member.WatchStream;
+import dev.akkad.member.client.WatchStream;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.List;
 import java.util.Objects;

@@ -2,9 +2,9 @@ package dev.akkad.api.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.akkad.member.auth.AuthSettings;
+import dev.akkad.member.HostedMember;
+import dev.akkad.member.client.auth.AuthSettings;
 import dev.akkad.member.health.meter.AutopilotLog;
-import dev.akkad.member.node.HostedMember;
 import dev.akkad.member.runtime.settings.MemberSettings;
 import dev.akkad.member.runtime.system.SystemClock;
 import java.nio.file.Path;

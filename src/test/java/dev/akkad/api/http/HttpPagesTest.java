@@ -14,7 +14,7 @@ import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
 import dev.akkad.machine.request.StandbyState;
-import dev.akkad.member.MemberStatus;
+import dev.akkad.member.client.MemberStatus;
 import dev.akkad.member.health.meter.PeerMeters;
 import dev.akkad.member.health.verdict.PairStatus;
 import io.vertx.core.Future;

@@ -14,7 +14,7 @@ import dev.akkad.machine.wire.pb.etcdserverpb.DowngradeRequest.DowngradeAction;
 import dev.akkad.machine.wire.pb.etcdserverpb.DowngradeResponse;
 import dev.akkad.machine.wire.pb.etcdserverpb.StatusRequest;
 import dev.akkad.machine.wire.pb.etcdserverpb.StatusResponse;
-import dev.akkad.member.MemberStatus;
+import dev.akkad.member.client.MemberStatus;
 import io.grpc.Status;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

@@ -16,7 +16,7 @@ import dev.akkad.machine.wire.pb.etcdserverpb.WatchCreateRequest;
 import dev.akkad.machine.wire.pb.etcdserverpb.WatchProgressRequest;
 import dev.akkad.machine.wire.pb.etcdserverpb.WatchRequest;
 import dev.akkad.machine.wire.pb.etcdserverpb.WatchResponse;
-import dev.akkad.member.WatchStream;
+import dev.akkad.member.client.WatchStream;
 import io.grpc.Status;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
 import dev.akkad.Eventually;
-import dev.akkad.member.node.MemberNode;
-import dev.akkad.member.node.PortDecorator;
+import dev.akkad.member.PortDecorator;
+import dev.akkad.member.client.calls.MemberNode;
 import dev.akkad.server.ActorMember;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,6 +1,6 @@
 package dev.akkad.it.cluster;
 
-import dev.akkad.member.node.PortDecorator;
+import dev.akkad.member.PortDecorator;
 import dev.akkad.server.ActorMember;
 import dev.akkad.server.Server;
 import dev.akkad.server.config.ServerSettings;

@@ -5,9 +5,9 @@ import dev.akkad.machine.mvcc.Event;
 import dev.akkad.machine.mvcc.KeyRange;
 import dev.akkad.machine.mvcc.KeyValue;
 import dev.akkad.machine.request.EtcdError;
-import dev.akkad.member.Member;
-import dev.akkad.member.WatchListener;
-import dev.akkad.member.WatchStream;
+import dev.akkad.member.client.Member;
+import dev.akkad.member.client.WatchListener;
+import dev.akkad.member.client.WatchStream;
 import dev.akkad.sim.check.WatchRecord;
 import org.jspecify.annotations.Nullable;
 

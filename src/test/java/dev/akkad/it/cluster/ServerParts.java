@@ -2,9 +2,9 @@ package dev.akkad.it.cluster;
 
 import akka.actor.typed.ActorSystem;
 import dev.akkad.api.port.PortThreads;
-import dev.akkad.member.node.DiskPorts;
-import dev.akkad.member.node.HostedMember;
-import dev.akkad.member.node.Remoting;
+import dev.akkad.member.DiskPorts;
+import dev.akkad.member.HostedMember;
+import dev.akkad.member.peer.Remoting;
 import dev.akkad.member.peer.port.PeerPort;
 import dev.akkad.server.ActorMember;
 import io.netty.channel.group.ChannelGroup;

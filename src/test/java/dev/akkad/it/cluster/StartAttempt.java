@@ -1,7 +1,7 @@
 package dev.akkad.it.cluster;
 
 import dev.akkad.Eventually;
-import dev.akkad.member.node.PortDecorator;
+import dev.akkad.member.PortDecorator;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -20,7 +20,7 @@ import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
-import dev.akkad.member.node.Decorators;
+import dev.akkad.member.Decorators;
 import dev.akkad.member.runtime.supervision.ActorKiller;
 import dev.akkad.member.runtime.supervision.ActorKind;
 import dev.akkad.sim.check.Action;

@@ -59,7 +59,7 @@ final class LabIT {
             assertThat(cluster.client(0).status().getErrorsList()).isEmpty();
             assertThat(cluster.member(0).log()).doesNotContain("lab:", "--lab");
             assertThat(Files.readString(classes))
-                    .contains("dev.akkad.member.node.MemberSystem")
+                    .contains("dev.akkad.member.MemberSystem")
                     .doesNotContain("dev.akkad.server.lab.");
         }
     }

@@ -11,7 +11,7 @@ import dev.akkad.it.cluster.MortalCluster;
 import dev.akkad.machine.request.MemberChange;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
-import dev.akkad.member.node.Remoting;
+import dev.akkad.member.peer.Remoting;
 import dev.akkad.sim.check.Action;
 import dev.akkad.sim.workload.Requests;
 import java.nio.file.Path;

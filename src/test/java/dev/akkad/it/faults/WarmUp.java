@@ -18,7 +18,7 @@ record WarmUp(TestCluster cluster) {
 
     /** A compilation at tier 4 in each package on the path of a request. */
     private static final List<Pattern> OPTIMIZED = Stream.of(
-                    "api", "member.runtime.state", "member.consensus", "raft", "machine.mvcc")
+                    "api", "member.client.pending", "member.consensus", "raft", "machine.mvcc")
             .map(name -> Pattern.compile(" 4 +" + Pattern.quote("dev.akkad." + name + ".")))
             .toList();
 

@@ -28,10 +28,10 @@ final class LiveObjects {
                     List.of("java.util.ImmutableCollections$ListN", "[Ljava.lang.Object;")),
             new Buffer("dev.akkad.api.console.EventLog$Event", 900, 1, List.of()),
             new Buffer(
-                    "dev.akkad.member.auth.Jwt$Verified",
+                    "dev.akkad.member.client.auth.Jwt$Verified",
                     1000,
                     2,
-                    List.of("dev.akkad.member.auth.Jwt$Claims", "java.util.LinkedHashMap$Entry")),
+                    List.of("dev.akkad.member.client.auth.Jwt$Claims", "java.util.LinkedHashMap$Entry")),
             // Akka's caches of actor paths gain a few with each restart of a peer. The paths themselves still count.
             new Buffer("akka.remote.RemoteActorRef", 1024, 9, List.of()));
 

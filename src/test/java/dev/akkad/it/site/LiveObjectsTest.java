@@ -14,7 +14,7 @@ final class LiveObjectsTest {
     @Test
     void elementsBeyondTheCapacityCountWithWhatTheyOwn() {
         assertThat(withTokens(1300))
-                .containsEntry("dev.akkad.member.auth.Jwt$Verified", 300L)
+                .containsEntry("dev.akkad.member.client.auth.Jwt$Verified", 300L)
                 .containsEntry("java.util.LinkedHashMap$Entry", 370L)
                 .containsEntry("java.lang.String", 5300L);
     }
@@ -41,7 +41,7 @@ final class LiveObjectsTest {
                    1:          %d         700000  [B (java.base@17)
                    2:          %d         120000  java.lang.String (java.base@17)
                    3:          %d          40000  java.util.LinkedHashMap$Entry (java.base@17)
-                   4:          %d          32000  dev.akkad.member.auth.Jwt$Verified
+                   4:          %d          32000  dev.akkad.member.client.auth.Jwt$Verified
                 """.formatted(6000 + 2 * tokens, 5000 + 2 * tokens, 70 + tokens, tokens);
         return LiveObjects.count(histogram, 300);
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.akkad.LoggedLines;
 import dev.akkad.member.MemberContexts;
 import dev.akkad.member.health.meter.RaftMeters;
-import dev.akkad.member.runtime.state.MemberEnvironment;
+import dev.akkad.member.runtime.environment.MemberEnvironment;
 import dev.akkad.member.runtime.time.ManualClock;
 import java.time.Duration;
 import java.util.ArrayList;

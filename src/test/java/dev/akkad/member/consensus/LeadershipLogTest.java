@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.testkit.typed.javadsl.TestInbox;
 import dev.akkad.LoggedLines;
 import dev.akkad.member.MemberContexts;
-import dev.akkad.member.node.MemberContext;
+import dev.akkad.member.runtime.MemberContext;
 import dev.akkad.member.runtime.protocol.GuardianCommand;
 import dev.akkad.raft.Input;
 import dev.akkad.raft.Membership;

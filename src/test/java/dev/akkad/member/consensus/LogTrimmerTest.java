@@ -6,7 +6,7 @@ import dev.akkad.base.Bytes;
 import dev.akkad.base.heap.HeapPlan;
 import dev.akkad.base.heap.HeapPool;
 import dev.akkad.member.MemberContexts;
-import dev.akkad.member.node.MemberContext;
+import dev.akkad.member.runtime.MemberContext;
 import dev.akkad.member.runtime.settings.MemberSettings;
 import dev.akkad.raft.ConfigChange;
 import dev.akkad.raft.Input;

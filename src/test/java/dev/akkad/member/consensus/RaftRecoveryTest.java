@@ -8,7 +8,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import dev.akkad.member.MemberContexts;
 import dev.akkad.member.consensus.journal.JournalReply;
 import dev.akkad.member.membership.recovery.Notes;
-import dev.akkad.member.node.MemberContext;
+import dev.akkad.member.runtime.MemberContext;
 import dev.akkad.member.runtime.protocol.GuardianCommand;
 import dev.akkad.member.runtime.protocol.RaftCommand;
 import dev.akkad.raft.Membership;

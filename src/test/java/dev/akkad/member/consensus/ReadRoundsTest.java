@@ -3,9 +3,9 @@ package dev.akkad.member.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.LoggedLines;
+import dev.akkad.member.client.pending.ConfirmedRound;
+import dev.akkad.member.client.pending.PendingRead;
 import dev.akkad.member.health.meter.ReadMeters;
-import dev.akkad.member.runtime.state.ConfirmedRound;
-import dev.akkad.member.runtime.state.PendingRead;
 import dev.akkad.raft.Step;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;

@@ -6,7 +6,7 @@ import akka.actor.testkit.typed.javadsl.BehaviorTestKit;
 import akka.actor.testkit.typed.javadsl.TestInbox;
 import dev.akkad.base.Bytes;
 import dev.akkad.member.MemberContexts;
-import dev.akkad.member.node.MemberContext;
+import dev.akkad.member.runtime.MemberContext;
 import dev.akkad.member.runtime.protocol.RaftCommand;
 import dev.akkad.member.runtime.settings.MemberSettings;
 import dev.akkad.raft.Input;

@@ -6,7 +6,7 @@ import dev.akkad.machine.request.MemberChange;
 import dev.akkad.machine.request.MemberChange.Kind;
 import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.MemberContexts;
-import dev.akkad.member.runtime.state.Connections;
+import dev.akkad.member.peer.state.Connections;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -10,7 +10,7 @@ import dev.akkad.base.heap.WatchMemory;
 import dev.akkad.machine.mvcc.Event;
 import dev.akkad.machine.mvcc.KeyValue;
 import dev.akkad.machine.mvcc.Revision;
-import dev.akkad.member.WatchListener.WatchEvent;
+import dev.akkad.member.client.WatchListener.WatchEvent;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

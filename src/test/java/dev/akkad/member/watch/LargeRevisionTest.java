@@ -3,9 +3,9 @@ package dev.akkad.member.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.machine.mvcc.Revision;
-import dev.akkad.member.WatchListener;
-import dev.akkad.member.WatchListener.WatchEvent;
-import dev.akkad.member.WatchListener.WatchResponse;
+import dev.akkad.member.client.WatchListener;
+import dev.akkad.member.client.WatchListener.WatchEvent;
+import dev.akkad.member.client.WatchListener.WatchResponse;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;

@@ -12,8 +12,8 @@ import dev.akkad.machine.mvcc.Event;
 import dev.akkad.machine.mvcc.KeyRange;
 import dev.akkad.machine.mvcc.KeyValue;
 import dev.akkad.machine.mvcc.Revision;
-import dev.akkad.member.WatchListener.WatchEvent;
-import dev.akkad.member.WatchStream;
+import dev.akkad.member.client.WatchListener.WatchEvent;
+import dev.akkad.member.client.WatchStream;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

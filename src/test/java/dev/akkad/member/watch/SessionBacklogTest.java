@@ -2,7 +2,7 @@ package dev.akkad.member.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.akkad.member.WatchListener.WatchResponse;
+import dev.akkad.member.client.WatchListener.WatchResponse;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

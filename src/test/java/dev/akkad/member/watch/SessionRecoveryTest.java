@@ -3,7 +3,7 @@ package dev.akkad.member.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.machine.request.EtcdError;
-import dev.akkad.member.WatchListener.WatchResponse;
+import dev.akkad.member.client.WatchListener.WatchResponse;
 import dev.akkad.member.watch.World.Change;
 import java.util.List;
 import java.util.stream.IntStream;

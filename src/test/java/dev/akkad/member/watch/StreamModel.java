@@ -2,8 +2,8 @@ package dev.akkad.member.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.akkad.member.WatchListener.WatchEvent;
-import dev.akkad.member.WatchListener.WatchResponse;
+import dev.akkad.member.client.WatchListener.WatchEvent;
+import dev.akkad.member.client.WatchListener.WatchResponse;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

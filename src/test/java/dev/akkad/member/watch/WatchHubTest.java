@@ -9,7 +9,7 @@ import dev.akkad.base.heap.HeapPlan;
 import dev.akkad.base.heap.ReadPins;
 import dev.akkad.machine.mvcc.Event;
 import dev.akkad.machine.mvcc.KeyRange;
-import dev.akkad.member.WatchListener.WatchEvent;
+import dev.akkad.member.client.WatchListener.WatchEvent;
 import dev.akkad.member.watch.HubReply.WatcherEvents;
 import dev.akkad.member.watch.World.Change;
 import java.util.ArrayList;

@@ -11,7 +11,7 @@ import ch.qos.logback.classic.Logger;
 import com.typesafe.config.ConfigFactory;
 import dev.akkad.it.cluster.Deaths;
 import dev.akkad.machine.request.EtcdError;
-import dev.akkad.member.WatchListener;
+import dev.akkad.member.client.WatchListener;
 import dev.akkad.member.health.meter.ActorMeters;
 import dev.akkad.member.health.meter.WatchMeters;
 import dev.akkad.member.runtime.supervision.ActorKiller;

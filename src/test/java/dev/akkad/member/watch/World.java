@@ -4,7 +4,7 @@ import dev.akkad.base.Bytes;
 import dev.akkad.machine.mvcc.Event;
 import dev.akkad.machine.mvcc.KeyValue;
 import dev.akkad.machine.mvcc.Revision;
-import dev.akkad.member.WatchListener.WatchEvent;
+import dev.akkad.member.client.WatchListener.WatchEvent;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.Group;
-import dev.akkad.member.auth.AuthSettings;
-import dev.akkad.member.auth.Jwt;
+import dev.akkad.member.client.auth.AuthSettings;
+import dev.akkad.member.client.auth.Jwt;
 import dev.akkad.server.flags.StartupException;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -14,7 +14,7 @@ import dev.akkad.base.heap.HeapPool;
 import dev.akkad.base.heap.Reservation;
 import dev.akkad.base.net.http.HttpExchange;
 import dev.akkad.base.net.http.RequestHead;
-import dev.akkad.member.auth.Credentials;
+import dev.akkad.member.client.auth.Credentials;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;

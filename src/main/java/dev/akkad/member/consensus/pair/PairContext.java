@@ -1,7 +1,7 @@
 package dev.akkad.member.consensus.pair;
 
 import dev.akkad.member.consensus.witness.WitnessClient;
-import dev.akkad.member.runtime.state.MemberEnvironment;
+import dev.akkad.member.runtime.environment.MemberEnvironment;
 import dev.akkad.raft.Input;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;

@@ -12,22 +12,21 @@ import dev.akkad.machine.mvcc.KeyspaceHash;
 import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Response;
-import dev.akkad.member.ExitReason;
-import dev.akkad.member.Reply;
+import dev.akkad.member.client.Reply;
+import dev.akkad.member.consensus.state.RaftState;
+import dev.akkad.member.keyspace.corruption.CheckCommand.Answered;
+import dev.akkad.member.keyspace.corruption.CheckCommand.Asked;
+import dev.akkad.member.keyspace.corruption.CheckCommand.CompareFirst;
+import dev.akkad.member.keyspace.read.ReadWork;
 import dev.akkad.member.keyspace.read.Readers;
+import dev.akkad.member.keyspace.state.MachineState;
 import dev.akkad.member.peer.codec.PeerMessage.HashQuestion;
-import dev.akkad.member.runtime.protocol.CheckCommand;
-import dev.akkad.member.runtime.protocol.CheckCommand.Answered;
-import dev.akkad.member.runtime.protocol.CheckCommand.Asked;
-import dev.akkad.member.runtime.protocol.CheckCommand.CompareFirst;
+import dev.akkad.member.peer.state.PeerState;
+import dev.akkad.member.runtime.environment.MemberEnvironment;
 import dev.akkad.member.runtime.protocol.GuardianCommand;
 import dev.akkad.member.runtime.protocol.KeyspaceCommand;
-import dev.akkad.member.runtime.protocol.ReadWork;
 import dev.akkad.member.runtime.settings.MemberSettings;
-import dev.akkad.member.runtime.state.MachineState;
-import dev.akkad.member.runtime.state.MemberEnvironment;
-import dev.akkad.member.runtime.state.PeerState;
-import dev.akkad.member.runtime.state.RaftState;
+import dev.akkad.member.runtime.supervision.ExitReason;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -366,7 +365,7 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
             LOG.warn("member {} returned no hash for revision {}", Long.toHexString(peer), round.revision());
         }
         round.close();
-        if (!of.isRepeated && round.isTieWithMissingHash(tally(of, round).witnesses())) {
+        if (!of.isRepeated && round.isTieWithMissingHash(tally(of, round).hashes())) {
             // The missing hash would tell which member is corrupt, and a peer that lagged has probably caught up.
             of.isRepeated = true;
             ask(of, round.own());
@@ -490,7 +489,7 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
 
     private HashTally tally(Comparison of, HashRound round) {
         return new HashTally(
-                round, new Witnesses(self, responder.origin(of.machine), round.answers()), of.machine.members());
+                round, new IndependentHashes(self, responder.origin(of.machine), round.answers()), of.machine.members());
     }
 
     private void judgeCompaction(Comparison of, HashRound round) {

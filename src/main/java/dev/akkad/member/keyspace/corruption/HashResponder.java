@@ -5,17 +5,16 @@ import dev.akkad.machine.Machine;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Response;
 import dev.akkad.machine.storage.StateHash;
+import dev.akkad.member.keyspace.corruption.CheckCommand.Asked;
+import dev.akkad.member.keyspace.read.ReadWork;
 import dev.akkad.member.keyspace.read.Readers;
+import dev.akkad.member.keyspace.state.MachineState;
 import dev.akkad.member.peer.codec.PeerMessage;
 import dev.akkad.member.peer.codec.PeerMessage.HashAnswer;
 import dev.akkad.member.peer.codec.PeerMessage.HashQuestion;
 import dev.akkad.member.peer.codec.PeerMessage.HashState;
-import dev.akkad.member.runtime.protocol.CheckCommand;
-import dev.akkad.member.runtime.protocol.CheckCommand.Asked;
-import dev.akkad.member.runtime.protocol.ReadWork;
-import dev.akkad.member.runtime.state.MachineState;
-import dev.akkad.member.runtime.state.MemberEnvironment;
-import dev.akkad.member.runtime.state.PeerHistories;
+import dev.akkad.member.peer.state.PeerHistories;
+import dev.akkad.member.runtime.environment.MemberEnvironment;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -56,7 +55,7 @@ final class HashResponder {
         this.send = send;
     }
 
-    /** Only autopilot has copies confirmed. Without it every member is a witness, as in etcd, and a person acts. */
+    /** Only autopilot has copies confirmed. Without it every member's hash counts, as in etcd, and a person acts. */
     long origin(@Nullable Machine machine) {
         return machine != null && env.settings().autopilot().enabled()
                 ? machine.meta().origin()

@@ -113,9 +113,9 @@ final class HashRound {
     }
 
     /** Whether hashes differ without a majority, while some peer, lagging or silent, gave none to compare. */
-    boolean isTieWithMissingHash(Witnesses witnesses) {
+    boolean isTieWithMissingHash(IndependentHashes hashes) {
         int members = members();
-        return Stream.of(HashVerdict.of(own, witnesses, members), HashVerdict.ofStates(ownState, witnesses, members))
+        return Stream.of(HashVerdict.of(own, hashes, members), HashVerdict.ofStates(ownState, hashes, members))
                 .anyMatch(verdict ->
                         verdict.blamed().contains(HashVerdict.WHOLE_CLUSTER) && verdict.compared() < members - 1);
     }

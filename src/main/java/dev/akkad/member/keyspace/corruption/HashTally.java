@@ -13,12 +13,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** What follows from the answers of one finished {@link HashRound}. */
-record HashTally(HashRound round, Witnesses witnesses, List<MemberRecord> members) {
+record HashTally(HashRound round, IndependentHashes hashes, List<MemberRecord> members) {
     private static final Logger LOG = LoggerFactory.getLogger(CorruptionChecks.class);
 
     /** Compares the keys, then all else, and logs a difference. */
     HashVerdict verdict() {
-        HashVerdict keys = HashVerdict.of(round.own(), witnesses, electorate());
+        HashVerdict keys = HashVerdict.of(round.own(), hashes, electorate());
         if (!keys.blamed().isEmpty()) {
             LOG.error(
                     "members differ at revision {}: local hash {}, peers {}",
@@ -27,7 +27,7 @@ record HashTally(HashRound round, Witnesses witnesses, List<MemberRecord> member
                     round.answers());
             return keys;
         }
-        HashVerdict states = HashVerdict.ofStates(round.ownState(), witnesses, electorate());
+        HashVerdict states = HashVerdict.ofStates(round.ownState(), hashes, electorate());
         if (!states.blamed().isEmpty()) {
             LOG.error(
                     "members differ in leases, users, alarms or members: local hash {}, peers {}",
@@ -37,27 +37,27 @@ record HashTally(HashRound round, Witnesses witnesses, List<MemberRecord> member
         return new HashVerdict(keys.compared(), states.blamed());
     }
 
-    /** A learner that is still a copy is no witness, so it must not raise the majority either. */
+    /** A learner that is still a copy has no hash of its own, so it must not raise the majority either. */
     private int electorate() {
         return round.members()
                 - (int) members.stream()
-                        .filter(member -> member.learner() && witnesses.isCopy(member.id()))
+                        .filter(member -> member.learner() && hashes.isCopy(member.id()))
                         .count();
     }
 
     boolean confirmsOwnCopy() {
-        return witnesses.confirmOwnCopy(HashVerdict.agreeing(round.own(), witnesses), voters());
+        return hashes.confirmOwnCopy(HashVerdict.agreeing(round.own(), hashes), voters());
     }
 
     /**
-     * Whether most voters witness this member's hash. A learner may be the very member that is to be replaced.
+     * Whether most voters confirm this member's hash. A learner may be the very member that is to be replaced.
      *
      * @param absent the member of a pair that has no vote now; 0 = none
      */
     boolean hasMajority(long absent) {
         List<Long> voting = voters().stream().filter(id -> id != absent).toList();
-        Set<Long> agreeing = HashVerdict.agreeing(round.own(), witnesses);
-        return 2 * witnesses.among(voting.stream().filter(agreeing::contains).toList()) > voting.size();
+        Set<Long> agreeing = HashVerdict.agreeing(round.own(), hashes);
+        return 2 * hashes.among(voting.stream().filter(agreeing::contains).toList()) > voting.size();
     }
 
     private List<Long> voters() {
@@ -66,13 +66,13 @@ record HashTally(HashRound round, Witnesses witnesses, List<MemberRecord> member
 
     /** Autopilot rebuilds the member that an alarm names, and it may be this one that lacks revisions. */
     long outvoted(long suspect, KeyspaceHash after) {
-        if (2 * witnesses.among(ahead(after)) > electorate()) {
-            return witnesses.self();
+        if (2 * hashes.among(ahead(after)) > electorate()) {
+            return hashes.self();
         }
         List<Long> level =
                 new ArrayList<>(peers(answer -> answer.state() == HashState.HASHED && !isAhead(answer, after)));
-        level.add(witnesses.self());
-        return 2 * witnesses.among(level) > electorate() ? suspect : HashVerdict.WHOLE_CLUSTER;
+        level.add(hashes.self());
+        return 2 * hashes.among(level) > electorate() ? suspect : HashVerdict.WHOLE_CLUSTER;
     }
 
     /** @param after this member's hash after a read barrier */

@@ -27,19 +27,19 @@ record HashVerdict(int compared, SortedSet<Long> blamed) {
     static final long WHOLE_CLUSTER = 0;
 
     /** @param members the cluster size, including this member */
-    static HashVerdict of(KeyspaceHash own, Witnesses witnesses, int members) {
-        return judge(byKeys(own, witnesses), witnesses, members);
+    static HashVerdict of(KeyspaceHash own, IndependentHashes hashes, int members) {
+        return judge(byKeys(own, hashes), hashes, members);
     }
 
     /** The members that have the hash {@code own}, this one among them. */
-    static SortedSet<Long> agreeing(KeyspaceHash own, Witnesses witnesses) {
-        return Objects.requireNonNull(byKeys(own, witnesses).get((long) own.hash()));
+    static SortedSet<Long> agreeing(KeyspaceHash own, IndependentHashes hashes) {
+        return Objects.requireNonNull(byKeys(own, hashes).get((long) own.hash()));
     }
 
-    private static SortedMap<Long, SortedSet<Long>> byKeys(KeyspaceHash own, Witnesses witnesses) {
+    private static SortedMap<Long, SortedSet<Long>> byKeys(KeyspaceHash own, IndependentHashes hashes) {
         return byHash(
                 own.hash(),
-                witnesses,
+                hashes,
                 answer -> answer.state() == HashState.HASHED && answer.compactRevision() == own.compactRevision(),
                 HashAnswer::hash);
     }
@@ -48,16 +48,16 @@ record HashVerdict(int compared, SortedSet<Long> blamed) {
      * The same for leases, users, alarms and members. Skips peers whose release has no state hash, and peers that no
      * longer have it for that index.
      */
-    static HashVerdict ofStates(StateHash own, Witnesses witnesses, int members) {
+    static HashVerdict ofStates(StateHash own, IndependentHashes hashes, int members) {
         Predicate<HashAnswer> isComparable = answer -> own.index() != 0 && answer.stateIndex() == own.index();
-        return judge(byHash(own.hash(), witnesses, isComparable, HashAnswer::stateHash), witnesses, members);
+        return judge(byHash(own.hash(), hashes, isComparable, HashAnswer::stateHash), hashes, members);
     }
 
     private static SortedMap<Long, SortedSet<Long>> byHash(
-            long own, Witnesses witnesses, Predicate<HashAnswer> isComparable, ToLongFunction<HashAnswer> hash) {
+            long own, IndependentHashes hashes, Predicate<HashAnswer> isComparable, ToLongFunction<HashAnswer> hash) {
         SortedMap<Long, SortedSet<Long>> byHash = new TreeMap<>();
-        byHash.put(own, new TreeSet<>(List.of(witnesses.self())));
-        witnesses.answers().forEach((peer, answer) -> {
+        byHash.put(own, new TreeSet<>(List.of(hashes.self())));
+        hashes.answers().forEach((peer, answer) -> {
             if (isComparable.test(answer)) {
                 byHash.computeIfAbsent(hash.applyAsLong(answer), first -> new TreeSet<>())
                         .add(peer);
@@ -66,7 +66,7 @@ record HashVerdict(int compared, SortedSet<Long> blamed) {
         return byHash;
     }
 
-    private static HashVerdict judge(SortedMap<Long, SortedSet<Long>> byHash, Witnesses witnesses, int members) {
+    private static HashVerdict judge(SortedMap<Long, SortedSet<Long>> byHash, IndependentHashes hashes, int members) {
         int compared = byHash.values().stream().mapToInt(SortedSet::size).sum() - 1;
         SortedSet<Long> blamed = new TreeSet<>();
         if (byHash.size() == 1) {
@@ -74,7 +74,7 @@ record HashVerdict(int compared, SortedSet<Long> blamed) {
         }
         boolean isAnyMajority = false;
         for (SortedSet<Long> alike : byHash.values()) {
-            if (witnesses.among(alike) > members / 2) {
+            if (hashes.among(alike) > members / 2) {
                 isAnyMajority = true;
             } else {
                 blamed.addAll(alike);

@@ -2,8 +2,8 @@ package dev.akkad.member.keyspace.corruption;
 
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
-import dev.akkad.member.runtime.state.MemberEnvironment;
-import dev.akkad.member.runtime.state.MemberPorts;
+import dev.akkad.member.runtime.environment.MemberEnvironment;
+import dev.akkad.member.runtime.environment.MemberPorts;
 import java.io.IOException;
 import java.time.Duration;
 import org.slf4j.Logger;

@@ -1,6 +1,6 @@
 package dev.akkad.member.keyspace.maintenance;
 
-import dev.akkad.member.runtime.state.PendingRequests;
+import dev.akkad.member.client.pending.PendingRequests;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 

@@ -4,7 +4,7 @@ import dev.akkad.machine.kv.History;
 import dev.akkad.machine.mvcc.Event;
 import dev.akkad.machine.mvcc.Revision;
 import dev.akkad.machine.wire.WatchWire;
-import dev.akkad.member.WatchListener.WatchEvent;
+import dev.akkad.member.client.WatchListener.WatchEvent;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -2,10 +2,9 @@ package dev.akkad.member.keyspace.read;
 
 import dev.akkad.machine.kv.History;
 import dev.akkad.machine.mvcc.Revision;
-import dev.akkad.member.WatchListener.UnreadEvents;
-import dev.akkad.member.WatchListener.WatchEvent;
-import dev.akkad.member.runtime.protocol.ReadWork;
-import dev.akkad.member.runtime.state.MachineState;
+import dev.akkad.member.client.WatchListener.UnreadEvents;
+import dev.akkad.member.client.WatchListener.WatchEvent;
+import dev.akkad.member.keyspace.state.MachineState;
 import dev.akkad.member.watch.EventSelection;
 import java.util.ArrayList;
 import java.util.HashMap;

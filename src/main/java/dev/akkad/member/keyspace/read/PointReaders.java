@@ -1,7 +1,6 @@
 package dev.akkad.member.keyspace.read;
 
-import dev.akkad.member.runtime.protocol.ReadWork;
-import dev.akkad.member.runtime.state.PendingRead;
+import dev.akkad.member.client.pending.PendingRead;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 

@@ -2,9 +2,9 @@ package dev.akkad.member.keyspace.read;
 
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
+import dev.akkad.member.consensus.state.RaftState;
 import dev.akkad.member.health.meter.ReadMeters;
-import dev.akkad.member.runtime.state.MemberEnvironment;
-import dev.akkad.member.runtime.state.RaftState;
+import dev.akkad.member.runtime.environment.MemberEnvironment;
 import org.jspecify.annotations.Nullable;
 
 /** Records the metrics of one reader. Up to {@link #RUN} single-key reads are timed together. */

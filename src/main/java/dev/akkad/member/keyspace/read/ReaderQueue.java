@@ -2,7 +2,6 @@ package dev.akkad.member.keyspace.read;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
-import dev.akkad.member.runtime.protocol.ReadWork;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;

@@ -2,7 +2,7 @@ package dev.akkad.member.keyspace.read;
 
 import dev.akkad.machine.kv.History;
 import dev.akkad.machine.mvcc.Event;
-import dev.akkad.member.WatchListener.WatchEvent;
+import dev.akkad.member.client.WatchListener.WatchEvent;
 import org.jspecify.annotations.Nullable;
 
 /** An event that a scan has decoded. All batches that take it share it, and its previous value is read once. */

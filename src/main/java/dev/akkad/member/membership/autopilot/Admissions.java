@@ -6,16 +6,16 @@ import dev.akkad.machine.request.MemberChange;
 import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.member.health.verdict.PairStatus;
+import dev.akkad.member.keyspace.corruption.CheckCommand;
 import dev.akkad.member.membership.HealthyPeers;
 import dev.akkad.member.membership.belonging.JoinAnswer;
 import dev.akkad.member.membership.belonging.JoinAnswer.Kind;
 import dev.akkad.member.membership.belonging.JoinRequest;
 import dev.akkad.member.membership.belonging.JoinRules;
 import dev.akkad.member.membership.belonging.Summons;
+import dev.akkad.member.membership.join.FounderNonces;
 import dev.akkad.member.membership.join.JoinHandler;
 import dev.akkad.member.membership.join.JoinTransport;
-import dev.akkad.member.membership.join.Witness;
-import dev.akkad.member.runtime.protocol.CheckCommand;
 import dev.akkad.member.runtime.settings.MemberSettings;
 import dev.akkad.store.records.CheckpointStore;
 import java.time.Duration;
@@ -40,7 +40,7 @@ public final class Admissions implements JoinHandler, JoinRules.Leader {
     private static final long COMPARE_MILLIS = 2_000;
     private static final long AGREED_MILLIS = 30_000;
 
-    private final Witness witness = new Witness();
+    private final FounderNonces founders = new FounderNonces();
     private final RuleContext context;
     private final MemberSettings settings;
     private final Presences presences;
@@ -77,8 +77,8 @@ public final class Admissions implements JoinHandler, JoinRules.Leader {
     }
 
     /** Takes over what this process has seen before it founded the cluster. */
-    public void founded(Map<String, Long> witnessed) {
-        witnessed.forEach(witness::found);
+    public void founded(Map<String, Long> nonces) {
+        nonces.forEach(founders::found);
     }
 
     /** Whether this member could not prove who it is if it lost its data. */
@@ -103,8 +103,8 @@ public final class Admissions implements JoinHandler, JoinRules.Leader {
         } else if (!isOfThisCluster(request)) {
             reply.accept(JoinAnswer.undecided("it has another --initial-cluster-token"));
         } else if (context.raftState().isNew() && !settings.founding().isEmpty()) {
-            reply.accept(testify(request));
-        } else if (witness.hasFound(request)) {
+            reply.accept(answer(request));
+        } else if (founders.hasFound(request)) {
             reply.accept(JoinAnswer.of(Kind.WAS_NEW, settings.clusterId(), 0));
         } else if (context.raftState().view().term() == 0) {
             STARTING.handle(request, isCertified, reply);
@@ -140,13 +140,13 @@ public final class Admissions implements JoinHandler, JoinRules.Leader {
                 || history != 0 && history == context.peerState().histories.own();
     }
 
-    private JoinAnswer testify(JoinRequest request) {
+    private JoinAnswer answer(JoinRequest request) {
         boolean isFounder =
                 request.peerUrls().equals(settings.autopilot().founders().get(request.name()));
         if (isFounder && presence(request).isPresent()) {
-            witness.found(request.name(), request.nonce());
+            founders.found(request.name(), request.nonce());
         }
-        return witness.testify(request, settings.clusterId());
+        return founders.answer(request, settings.clusterId());
     }
 
     private JoinAnswer answer(JoinRequest request, boolean hasCredential, boolean hasMajority) {

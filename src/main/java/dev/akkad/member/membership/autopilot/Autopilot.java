@@ -5,11 +5,11 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.request.MemberChange;
-import dev.akkad.member.runtime.protocol.CheckCommand;
+import dev.akkad.member.keyspace.corruption.CheckCommand;
+import dev.akkad.member.runtime.environment.MemberPorts;
 import dev.akkad.member.runtime.protocol.GuardianCommand;
 import dev.akkad.member.runtime.settings.MemberIds;
 import dev.akkad.member.runtime.settings.MemberSettings;
-import dev.akkad.member.runtime.state.MemberPorts;
 import java.time.Duration;
 import java.util.List;
 

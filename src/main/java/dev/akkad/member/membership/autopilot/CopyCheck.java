@@ -3,12 +3,12 @@ package dev.akkad.member.membership.autopilot;
 import akka.actor.typed.ActorRef;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.request.MemberRecord;
-import dev.akkad.member.runtime.protocol.CheckCommand;
+import dev.akkad.member.keyspace.corruption.CheckCommand;
 import java.util.List;
 
 /**
- * A member that took a snapshot compares hashes with the others until its copy is confirmed. Until then it is no
- * witness, so a damaged third member could not be outvoted; and a copy of wrong data is best found at once.
+ * A member that took a snapshot compares hashes with the others until its copy is confirmed. Until then its hash
+ * does not count, so a damaged third member could not be outvoted; and a copy of wrong data is best found at once.
  */
 final class CopyCheck implements Autopilot.Rule {
     private static final long PAUSE_MILLIS_MIN = 2_000;
@@ -38,7 +38,7 @@ final class CopyCheck implements Autopilot.Rule {
         }
     }
 
-    /** It takes keys to compare, and a voter besides the sender, or else all voters. A replica is never a witness. */
+    /** It takes keys to compare, and a voter besides the sender, or else all voters. A replica never counts. */
     private boolean canBeConfirmed(Machine machine, long now) {
         List<Long> others = machine.members().stream()
                 .filter(member -> !member.learner() && member.id() != context.self())

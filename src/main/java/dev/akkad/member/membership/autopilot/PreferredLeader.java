@@ -2,10 +2,10 @@ package dev.akkad.member.membership.autopilot;
 
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.request.MemberRecord;
-import dev.akkad.member.runtime.state.InFlight;
-import dev.akkad.member.runtime.state.LeaderPriorities;
-import dev.akkad.member.runtime.state.MachineState;
-import dev.akkad.member.runtime.state.RaftView;
+import dev.akkad.member.client.pending.InFlight;
+import dev.akkad.member.consensus.state.RaftView;
+import dev.akkad.member.keyspace.state.MachineState;
+import dev.akkad.member.peer.state.LeaderPriorities;
 import java.time.Duration;
 import java.util.List;
 

@@ -6,9 +6,9 @@ import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
-import dev.akkad.member.ExitReason;
-import dev.akkad.member.runtime.protocol.CheckCommand;
+import dev.akkad.member.keyspace.corruption.CheckCommand;
 import dev.akkad.member.runtime.protocol.GuardianCommand;
+import dev.akkad.member.runtime.supervision.ExitReason;
 import java.util.List;
 import java.util.function.Predicate;
 

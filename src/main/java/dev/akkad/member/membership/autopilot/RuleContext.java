@@ -1,13 +1,13 @@
 package dev.akkad.member.membership.autopilot;
 
 import dev.akkad.machine.Machine;
-import dev.akkad.member.Member;
-import dev.akkad.member.MemberAccess;
-import dev.akkad.member.auth.Credentials;
-import dev.akkad.member.runtime.state.MachineState;
-import dev.akkad.member.runtime.state.MemberEnvironment;
-import dev.akkad.member.runtime.state.PeerState;
-import dev.akkad.member.runtime.state.RaftState;
+import dev.akkad.member.client.Member;
+import dev.akkad.member.client.MemberAccess;
+import dev.akkad.member.client.auth.Credentials;
+import dev.akkad.member.consensus.state.RaftState;
+import dev.akkad.member.keyspace.state.MachineState;
+import dev.akkad.member.peer.state.PeerState;
+import dev.akkad.member.runtime.environment.MemberEnvironment;
 import org.jspecify.annotations.Nullable;
 
 /** What the rules see and act through. Thread-safe. */

@@ -4,8 +4,8 @@ import dev.akkad.machine.Machine;
 import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
+import dev.akkad.member.runtime.environment.MemberPorts;
 import dev.akkad.member.runtime.settings.MemberSettings;
-import dev.akkad.member.runtime.state.MemberPorts;
 import dev.akkad.store.records.CheckpointStore;
 
 /** Takes the steps of {@link SpacePlan}. Each kind has its own {@link Steps}, so that a slow one holds up no other. */

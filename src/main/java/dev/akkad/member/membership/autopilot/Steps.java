@@ -1,7 +1,7 @@
 package dev.akkad.member.membership.autopilot;
 
 import dev.akkad.machine.request.Outcome;
-import dev.akkad.member.Reply;
+import dev.akkad.member.client.Reply;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 

@@ -34,7 +34,7 @@ final class Joiner implements JoinHandler {
 
     record ConsultBackup(String reason) implements Decision {}
 
-    /** Start as a founder, and pass these to the member's {@link Witness}. */
+    /** Start as a founder, and pass these to the member's {@link FounderNonces}. */
     record Found(Map<String, Long> nonces) implements Decision {}
 
     /** Start empty, as this member. Any former one is removed. */
@@ -47,7 +47,7 @@ final class Joiner implements JoinHandler {
     private final long nonce;
     private final long lostId;
     private final String signature;
-    private final Witness witness = new Witness();
+    private final FounderNonces founders = new FounderNonces();
     private final SortedMap<String, List<String>> peers;
     private final Set<String> unconfirmed;
     private State state;
@@ -117,7 +117,7 @@ final class Joiner implements JoinHandler {
         JoinAnswer answer = mayFound()
                 ? veto.or(() -> disagreement(other))
                         .map(JoinAnswer::undecided)
-                        .orElseGet(() -> witness.testify(other, flags.clusterId()))
+                        .orElseGet(() -> founders.answer(other, flags.clusterId()))
                 : JoinAnswer.undecided("it has no usable data either");
         reply.accept(answer.by(flags.name(), nonce));
     }
@@ -153,7 +153,7 @@ final class Joiner implements JoinHandler {
         hasFoundCluster |= hasRun;
         boolean isNews = (hasRun || lateRounds > LATE_ROUNDS_MAX) && !isNoted;
         return switch (FounderRules.next(new FounderRules.Round(mayFound(), veto.isPresent(), others(), isNews))) {
-            case FOUND -> new Found(witness.nonces());
+            case FOUND -> new Found(founders.nonces());
             case REMEMBER -> remember();
             case CONSULT_BACKUP -> new ConsultBackup(veto.orElseThrow());
             case WAIT -> new Wait(reason(answers));
@@ -165,7 +165,7 @@ final class Joiner implements JoinHandler {
             return FounderRules.Others.ALL_NEW;
         }
         // Founders without data answer with their nonce, also those that have a veto of their own.
-        boolean areAllEmpty = witness.nonces().keySet().containsAll(unconfirmed);
+        boolean areAllEmpty = founders.nonces().keySet().containsAll(unconfirmed);
         return areAllEmpty ? FounderRules.Others.ALL_EMPTY : FounderRules.Others.SOME_UNKNOWN;
     }
 
@@ -180,7 +180,7 @@ final class Joiner implements JoinHandler {
             return;
         }
         if (answer.nonce() != 0) {
-            witness.found(founder, answer.nonce());
+            founders.found(founder, answer.nonce());
         }
         if (answer.kind() != Kind.UNDECIDED) {
             unconfirmed.remove(founder);

@@ -51,10 +51,10 @@ public final class Pilot {
         void stopListening();
 
         /**
-         * @param witnessed for the member's {@link Witness}
+         * @param nonces for the member's {@link FounderNonces}
          * @throws DamagedException if its files are damaged
          */
-        void startMember(Map<String, Long> witnessed) throws IOException;
+        void startMember(Map<String, Long> nonces) throws IOException;
 
         /** Runs {@code then} when the member has let go of its files and ports. */
         void stopMember(Task then);
@@ -327,8 +327,8 @@ public final class Pilot {
                 files.assign(Optional.empty());
                 step("founding a cluster: no founder has run before");
             }
-            Map<String, Long> witnessed = decision instanceof Joiner.Found found ? found.nonces() : Map.of();
-            host.later(Duration.ZERO, () -> host.startMember(witnessed));
+            Map<String, Long> nonces = decision instanceof Joiner.Found found ? found.nonces() : Map.of();
+            host.later(Duration.ZERO, () -> host.startMember(nonces));
         }
     }
 }

@@ -2,8 +2,8 @@ package dev.akkad.member.runtime.protocol;
 
 import akka.actor.typed.ActorRef;
 import dev.akkad.machine.Machine;
-import dev.akkad.member.ExitReason;
 import dev.akkad.member.peer.codec.PeerMessage;
+import dev.akkad.member.runtime.supervision.ExitReason;
 import org.jspecify.annotations.Nullable;
 
 /** Messages to {@code MemberGuardian}. */

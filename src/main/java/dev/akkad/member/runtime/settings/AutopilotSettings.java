@@ -1,6 +1,6 @@
 package dev.akkad.member.runtime.settings;
 
-import dev.akkad.member.ExitReason;
+import dev.akkad.member.runtime.supervision.ExitReason;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -6,7 +6,7 @@ import dev.akkad.base.SizeLimits;
 import dev.akkad.base.heap.HeapPlan;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.request.MemberRecord;
-import dev.akkad.member.auth.AuthSettings;
+import dev.akkad.member.client.auth.AuthSettings;
 import dev.akkad.member.runtime.time.Durations;
 import java.nio.file.Path;
 import java.time.Duration;

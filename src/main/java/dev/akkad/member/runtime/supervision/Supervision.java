@@ -4,7 +4,6 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.ActorContext;
-import dev.akkad.member.ExitReason;
 import dev.akkad.member.health.meter.ActorMeters;
 import dev.akkad.member.runtime.supervision.Supervisor.Children;
 import java.util.concurrent.atomic.AtomicBoolean;

@@ -7,7 +7,7 @@ import dev.akkad.machine.lineage.Lineage;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
 import dev.akkad.machine.request.StandbyState;
-import dev.akkad.member.Startup;
+import dev.akkad.member.client.Startup;
 import dev.akkad.member.health.verdict.Finding.Kind;
 import dev.akkad.member.health.verdict.PairStatus.Obstacle;
 import dev.akkad.raft.WitnessState;

@@ -1,7 +1,7 @@
 package dev.akkad.member.health.verdict;
 
 import dev.akkad.member.peer.codec.SampleReport;
-import dev.akkad.member.runtime.state.PeerReports;
+import dev.akkad.member.peer.state.PeerReports;
 import java.util.List;
 
 /** A healthy follower of m2, until a test changes its fields. */

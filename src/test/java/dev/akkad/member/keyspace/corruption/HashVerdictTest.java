@@ -27,8 +27,8 @@ final class HashVerdictTest {
         return HashVerdict.of(OWN, witnesses(), members);
     }
 
-    private Witnesses witnesses() {
-        return new Witnesses(SELF, ownOrigin, answers);
+    private IndependentHashes witnesses() {
+        return new IndependentHashes(SELF, ownOrigin, answers);
     }
 
     @Test

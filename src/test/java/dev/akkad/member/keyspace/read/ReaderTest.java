@@ -4,8 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.BehaviorTestKit;
 import dev.akkad.member.MemberContexts;
-import dev.akkad.member.node.MemberContext;
-import dev.akkad.member.runtime.protocol.ReadWork;
+import dev.akkad.member.runtime.MemberContext;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;

@@ -9,7 +9,7 @@ import dev.akkad.DecisionRecord;
 import dev.akkad.api.FakeMember;
 import dev.akkad.member.DrawnMember;
 import dev.akkad.member.membership.belonging.Summons;
-import dev.akkad.member.node.MemberContext;
+import dev.akkad.member.runtime.MemberContext;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

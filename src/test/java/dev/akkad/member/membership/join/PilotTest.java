@@ -60,7 +60,7 @@ final class PilotTest {
         }
 
         @Override
-        public void startMember(Map<String, Long> witnessed) {
+        public void startMember(Map<String, Long> nonces) {
             steps.add("start");
         }
 

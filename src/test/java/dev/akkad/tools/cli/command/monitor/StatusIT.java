@@ -20,7 +20,7 @@ import dev.akkad.it.cluster.MetricsPage;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Shell;
 import dev.akkad.it.cluster.TestCluster;
-import dev.akkad.member.node.Decorators;
+import dev.akkad.member.Decorators;
 import dev.akkad.member.runtime.supervision.ActorKind;
 import dev.akkad.member.runtime.supervision.BehaviorDecorator;
 import dev.akkad.store.Tampering;

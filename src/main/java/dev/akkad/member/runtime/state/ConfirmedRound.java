@@ -1,6 +1,0 @@
-package dev.akkad.member.runtime.state;
-
-import java.util.List;
-
-/** Reads that may be answered once {@code index} is applied. */
-public record ConfirmedRound(long index, List<PendingRead> reads) {}

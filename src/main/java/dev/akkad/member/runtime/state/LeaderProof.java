@@ -1,9 +1,0 @@
-package dev.akkad.member.runtime.state;
-
-/**
- * Marks a read made for a lease request: it must confirm that this member is the leader, and see every committed entry
- * about the lease.
- *
- * @param isLeaseKnown whether the lease is already applied here; if so, only a pending revocation must be waited for
- */
-public record LeaderProof(long leaseId, boolean isLeaseKnown) {}

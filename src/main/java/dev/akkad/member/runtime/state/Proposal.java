@@ -1,6 +1,0 @@
-package dev.akkad.member.runtime.state;
-
-import dev.akkad.base.Bytes;
-
-/** A command for the log, already encoded. */
-public record Proposal(long id, Bytes payload) {}

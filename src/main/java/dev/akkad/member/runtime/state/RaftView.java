@@ -1,9 +1,0 @@
-package dev.akkad.member.runtime.state;
-
-/**
- * Raft's positions as last published.
- *
- * @param leaderSinceMillis when the current leader was first seen; decides which timeout error clients get
- */
-public record RaftView(
-        long term, long leader, long committed, long leaderChanges, long leaderSinceMillis, boolean learner) {}
