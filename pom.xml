@@ -7,7 +7,6 @@
   <artifactId>akkad</artifactId>
   <!-- The one place that names the version; deploy/version derives that of a build from it. -->
   <version>0.4.0-SNAPSHOT</version>
-  <packaging>jar</packaging>
 
   <name>akkad</name>
   <description>etcd v3 as a typed actor system: Raft, MVCC, leases and watches on Akka, stored in LevelDB.</description>
@@ -79,6 +78,10 @@
     <akkad.it.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=192m -XX:+UseSerialGC</akkad.it.jvm>
     <!-- A property, so that the coverage profile can prepend its agent. -->
     <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
+    <!-- A profile leaves a step out by setting its phase to none. Maven then does not even fetch its plugin. -->
+    <mutants.phase>process-classes</mutants.phase>
+    <unit-tests.phase>test</unit-tests.phase>
+    <publishing.phase>pre-integration-test</publishing.phase>
     <embed.files>${project.build.directory}/embed/akkad-embed</embed.files>
     <embed.classes>${project.build.outputDirectory}</embed.classes>
     <!-- Under which name and address akkad-embed is published; see docs/develop/embedding.md. -->
@@ -291,7 +294,7 @@
       </exclusions>
     </dependency>
 
-    <!-- the page's diff, copied by the execution page-libraries; Maven Central's 5.1.0 lacks the fix of CVE-2026-24001 -->
+    <!-- the page's diff, copied by steps.xml; Maven Central's 5.1.0 lacks the fix of CVE-2026-24001 -->
     <dependency>
       <groupId>org.mvnpm</groupId>
       <artifactId>diff</artifactId>
@@ -566,22 +569,18 @@
     <pluginManagement>
       <plugins>
         <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-clean-plugin</artifactId>
           <version>3.5.0</version>
         </plugin>
         <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
           <version>3.5.0</version>
         </plugin>
         <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
           <version>3.2.0</version>
         </plugin>
         <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-deploy-plugin</artifactId>
           <version>3.2.0</version>
         </plugin>
@@ -649,7 +648,6 @@
       </plugin>
 
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.16.0</version>
         <executions>
@@ -684,7 +682,6 @@
       </plugin>
 
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.7.0</version>
         <configuration>
@@ -699,9 +696,14 @@
           <reportsDirectory>${akkad.reports}</reportsDirectory>
           <argLine>@{argLine} -Dakkad.running.tier=${akkad.tier} ${akkad.test.jvm}</argLine>
         </configuration>
+        <executions>
+          <execution>
+            <id>default-test</id>
+            <phase>${unit-tests.phase}</phase>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <version>3.7.0</version>
         <configuration>
@@ -750,7 +752,6 @@
       </plugin>
 
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <version>3.5.1</version>
         <configuration>
@@ -833,7 +834,6 @@
       </plugin>
       <plugin>
         <!-- Jars side by side instead of one fat jar: Akka's reference.conf files stay apart, class-data archives work. -->
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <version>3.11.0</version>
         <executions>
@@ -892,56 +892,24 @@
       </plugin>
 
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
         <version>3.2.0</version>
         <executions>
           <execution>
-            <id>version</id>
+            <id>resources</id>
             <phase>generate-resources</phase>
             <goals>
               <goal>run</goal>
             </goals>
             <configuration>
               <target>
-                <ant antfile="src/build/version.xml" />
-                <!-- Maven keeps this resource of an earlier build, with which Logback would fail. -->
-                <delete file="${project.build.outputDirectory}/META-INF/services/ch.qos.logback.classic.spi.Configurator" />
+                <ant antfile="src/build/steps.xml" target="resources" inheritRefs="true" />
               </target>
             </configuration>
           </execution>
           <execution>
-            <id>page-libraries</id>
-            <phase>generate-resources</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <target>
-                <delete dir="${project.build.directory}/page-libraries" />
-                <unzip src="${org.mvnpm:diff:jar}" dest="${project.build.directory}/page-libraries">
-                  <patternset includes="**/lib/index.es6.js **/diff/*/LICENSE" />
-                  <firstmatchmapper>
-                    <globmapper from="*/index.es6.js" to="diff.js" />
-                    <globmapper from="*/LICENSE" to="diff.LICENSE" />
-                  </firstmatchmapper>
-                </unzip>
-                <!-- Only what differs: a new date would rebuild the jar, and with it the class-data archives. -->
-                <copy todir="${project.build.outputDirectory}/dev/akkad/api/console/lib" overwrite="true">
-                  <fileset dir="${project.build.directory}/page-libraries">
-                    <different targetdir="${project.build.outputDirectory}/dev/akkad/api/console/lib" />
-                  </fileset>
-                </copy>
-                <delete>
-                  <fileset dir="${project.build.outputDirectory}/dev/akkad/api/console/lib" excludes="diff.*" />
-                </delete>
-              </target>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- mutants.jar, before the tests that load it. -->
             <id>mutants</id>
-            <phase>process-classes</phase>
+            <phase>${mutants.phase}</phase>
             <goals>
               <goal>run</goal>
             </goals>
@@ -953,25 +921,6 @@
             </configuration>
           </execution>
           <execution>
-            <!-- The packages ship all of lib, so a library that an earlier build left there must go. -->
-            <id>stale-libraries</id>
-            <phase>prepare-package</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <target>
-                <pathconvert property="libraries" refid="maven.runtime.classpath" pathsep=",">
-                  <flattenmapper />
-                </pathconvert>
-                <delete>
-                  <fileset dir="${project.build.directory}/lib" excludes="${libraries}" erroronmissingdir="false" />
-                </delete>
-              </target>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- After akkad.jar and lib are made; see PlainLambdas. NOTICE and bom.xsl name the same libraries. -->
             <id>lambdas</id>
             <phase>package</phase>
             <goals>
@@ -979,37 +928,19 @@
             </goals>
             <configuration>
               <target>
-                <java classname="dev.akkad.build.AkkaProtobuf" classpathref="maven.compile.classpath" fork="true"
-                    failonerror="true">
-                  <jvmarg value="-XX:TieredStopAtLevel=1" />
-                  <arg file="${project.build.directory}/akka-protobuf/protobuf-java-${akka-protobuf.version}.jar" />
-                  <arg file="${project.build.directory}/lib/akka-protobuf-v3_${scala.binary.version}-${akka.version}.jar" />
-                </java>
-                <apply executable="${java.home}/bin/java" parallel="true" failonerror="true">
-                  <arg line="-XX:TieredStopAtLevel=1 -cp" />
-                  <arg pathref="maven.compile.classpath" />
-                  <arg value="dev.akkad.build.JarRewriter" />
-                  <fileset dir="${project.build.directory}"
-                      includes="akkad.jar akkad-sim.jar akkad-bench.jar lib/akka-*.jar lib/scala-*.jar" />
-                </apply>
+                <ant antfile="src/build/steps.xml" target="libraries" inheritRefs="true" />
               </target>
             </configuration>
           </execution>
           <execution>
-            <!-- Made beside the tests it takes ten minutes, and until then every member starts without it. -->
             <id>class-data-archive</id>
             <phase>pre-integration-test</phase>
             <goals>
               <goal>run</goal>
             </goals>
             <configuration>
-              <target xmlns:unless="ant:unless">
-                <condition property="untested">
-                  <contains string="${skipITs} ${skipTests} ${maven.test.skip}" substring="true" />
-                </condition>
-                <exec executable="${project.basedir}/bin/akkad" unless:set="untested">
-                  <arg value="--make-archive" />
-                </exec>
+              <target>
+                <ant antfile="src/build/steps.xml" target="class-data-archive" inheritRefs="true" />
               </target>
             </configuration>
           </execution>
@@ -1037,13 +968,12 @@
       <build>
         <plugins>
           <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-javadoc-plugin</artifactId>
             <version>3.12.0</version>
             <executions>
               <execution>
                 <id>embed</id>
-                <phase>pre-integration-test</phase>
+                <phase>${publishing.phase}</phase>
                 <goals>
                   <goal>javadoc-no-fork</goal>
                 </goals>
@@ -1071,7 +1001,7 @@
             <executions>
               <execution>
                 <id>embed</id>
-                <phase>pre-integration-test</phase>
+                <phase>${publishing.phase}</phase>
                 <goals>
                   <goal>makeBom</goal>
                 </goals>
@@ -1088,7 +1018,6 @@
             </executions>
           </plugin>
           <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-antrun-plugin</artifactId>
             <dependencies>
               <dependency>
@@ -1099,34 +1028,20 @@
             </dependencies>
             <executions>
               <execution>
-                <id>embed</id>
+                <id>packages</id>
                 <phase>pre-integration-test</phase>
                 <goals>
                   <goal>run</goal>
                 </goals>
                 <configuration>
                   <target>
-                    <ant antfile="src/build/embed/build.xml" />
-                  </target>
-                </configuration>
-              </execution>
-              <execution>
-                <id>dist</id>
-                <phase>pre-integration-test</phase>
-                <goals>
-                  <goal>run</goal>
-                </goals>
-                <configuration>
-                  <skip>${skipITs}</skip>
-                  <target>
-                    <ant antfile="src/build/dist.xml" />
+                    <ant antfile="src/build/steps.xml" target="packages" inheritRefs="true" />
                   </target>
                 </configuration>
               </execution>
             </executions>
           </plugin>
           <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-install-plugin</artifactId>
             <executions>
               <execution>
@@ -1150,30 +1065,10 @@
     <profile>
       <!-- For bin/akkad: only what a cluster and its tools need. -->
       <id>cluster</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-antrun-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>mutants</id>
-                <phase>none</phase>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>default-test</id>
-                <phase>none</phase>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
+      <properties>
+        <mutants.phase>none</mutants.phase>
+        <unit-tests.phase>none</unit-tests.phase>
+      </properties>
     </profile>
     <profile>
       <!-- A test that is named runs whatever its group, and at its full size. -->
@@ -1209,43 +1104,14 @@
         <maven.test.skip>true</maven.test.skip>
         <skipITs>true</skipITs>
         <embed.local>true</embed.local>
+        <mutants.phase>none</mutants.phase>
+        <publishing.phase>none</publishing.phase>
       </properties>
       <build>
         <!-- Apart, so that bin/akkad does not take it for a complete build. -->
         <directory>${project.basedir}/target/embed-only</directory>
         <plugins>
           <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-antrun-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>mutants</id>
-                <phase>none</phase>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-javadoc-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>embed</id>
-                <phase>none</phase>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.cyclonedx</groupId>
-            <artifactId>cyclonedx-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>embed</id>
-                <phase>none</phase>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-install-plugin</artifactId>
             <executions>
               <execution>
@@ -1277,7 +1143,6 @@
       <build>
         <plugins>
           <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-gpg-plugin</artifactId>
             <version>3.2.8</version>
             <executions>
@@ -1306,7 +1171,6 @@
       <build>
         <plugins>
           <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-enforcer-plugin</artifactId>
             <version>3.8.0</version>
             <executions>
@@ -1333,7 +1197,6 @@
             </executions>
           </plugin>
           <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-antrun-plugin</artifactId>
             <dependencies>
               <dependency>

@@ -6,7 +6,7 @@ is_jar_stale() {
   for made in "$jar" "$home"/target/{akkad-{ctl,sim,bench}.jar,lib}; do
     [ -e "$made" ] || return 0
   done
-  [ -n "$(find "$home"/{src/main,src/build/java,pom.xml} -newer "$jar" -print -quit 2>/dev/null)" ]
+  [ -n "$(find "$home"/{src/main,src/build/{java,steps.xml},pom.xml} -newer "$jar" -print -quit 2>/dev/null)" ]
 }
 
 # Whether the command $1 needs a build. Only the simulator needs the mutants.
