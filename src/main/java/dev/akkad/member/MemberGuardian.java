@@ -42,6 +42,7 @@ import dev.akkad.member.membership.ForwarderCommand;
 import dev.akkad.member.membership.MembershipChangeForwarder;
 import dev.akkad.member.membership.autopilot.Autopilot;
 import dev.akkad.member.membership.autopilot.PreferredLeader;
+import dev.akkad.member.peer.ForcedRemoval;
 import dev.akkad.member.peer.PeerProbe;
 import dev.akkad.member.peer.PeerRouter;
 import dev.akkad.member.peer.codec.PeerCodec;

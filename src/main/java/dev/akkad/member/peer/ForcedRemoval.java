@@ -1,4 +1,4 @@
-package dev.akkad.member;
+package dev.akkad.member.peer;
 
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.lineage.Lineage;
@@ -11,7 +11,7 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /** Carries out the {@link ForcingRules} when a peer has gone on without this member. For the guardian's thread. */
-final class ForcedRemoval {
+public final class ForcedRemoval {
     /** Far longer than an election. */
     private static final long LEADERLESS_MILLIS = 60_000;
 
@@ -28,7 +28,7 @@ final class ForcedRemoval {
     /** Empty until a notice has left this member running. */
     private OptionalLong leaderDueMillis = OptionalLong.empty();
 
-    ForcedRemoval(MemberContext member) {
+    public ForcedRemoval(MemberContext member) {
         this.member = member;
     }
 
@@ -38,7 +38,7 @@ final class ForcedRemoval {
      * @param leave for a member that has nothing which the forced history lacks
      * @param refuse for one that has, with the reason; not while its own history has a leader
      */
-    void onNotice(long from, Lineage theirs, Runnable leave, Consumer<String> refuse) {
+    public void onNotice(long from, Lineage theirs, Runnable leave, Consumer<String> refuse) {
         Machine machine = member.machineState().opened();
         PeerHistories histories = member.peerState().histories;
         Lineage forcing = theirs.forcingOf(histories.own()).orElse(null);

@@ -11,7 +11,6 @@ import dev.akkad.Quiet;
 import dev.akkad.machine.lineage.Lineage;
 import dev.akkad.machine.request.Protocol;
 import dev.akkad.member.DrawnMember;
-import dev.akkad.member.ForcedRemoval;
 import dev.akkad.member.consensus.state.LogTail;
 import dev.akkad.member.health.meter.Drops;
 import dev.akkad.member.peer.codec.Candidacy;

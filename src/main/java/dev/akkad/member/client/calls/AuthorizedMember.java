@@ -97,7 +97,7 @@ final class AuthorizedMember implements MemberAccess {
         guarded(
                 (machine, principal) -> machine.keepAliveRefusal(principal, leaseId),
                 reply,
-                principal -> node.keepAlive(principal, leaseId, reply));
+                principal -> node.leaseCalls.keepAlive(principal, leaseId, reply));
     }
 
     @Override
@@ -105,7 +105,7 @@ final class AuthorizedMember implements MemberAccess {
         guarded(
                 Privilege.AUTHENTICATED,
                 reply,
-                principal -> node.timeToLive(principal, leaseId, keys, authorizingResponse(principal, reply)));
+                principal -> node.leaseCalls.timeToLive(principal, leaseId, keys, authorizingResponse(principal, reply)));
     }
 
     @Override

@@ -48,7 +48,6 @@ import dev.akkad.member.membership.autopilot.Autopilot;
 import dev.akkad.member.runtime.MemberContext;
 import dev.akkad.member.runtime.environment.MemberEnvironment;
 import dev.akkad.member.runtime.protocol.GuardianCommand;
-import dev.akkad.member.runtime.protocol.LeaseCommand;
 import dev.akkad.member.runtime.protocol.RaftCommand;
 import dev.akkad.member.runtime.protocol.SnapshotStreamHandle;
 import dev.akkad.member.watch.WatchStreamHandle;
@@ -73,6 +72,7 @@ public final class MemberNode implements Member {
     public final ReportExchange exchange;
     public final Admission admission;
     public final OpenSnapshots snapshots;
+    final LeaseCalls leaseCalls;
     private final MemberContext member;
     private final MemberEnvironment env;
     private final RaftState raftState;
@@ -102,6 +102,7 @@ public final class MemberNode implements Member {
                 () -> StatusReport.condition(member, startup()),
                 () -> Autopilot.isNeeded(env.settings()) && briefStatus().restricted(),
                 this::linearize);
+        this.leaseCalls = new LeaseCalls(member);
         this.membership = new MembershipCalls(member);
         this.admission = new Admission(member, () -> tellRaft(RaftCommand.Drain.INSTANCE));
         this.admissions = new Admissions(member.forAutopilot(this));
@@ -215,7 +216,7 @@ public final class MemberNode implements Member {
         member.opening().hold(listener);
     }
 
-    long revision() {
+    public long revision() {
         return machineState.revision();
     }
 
@@ -403,38 +404,14 @@ public final class MemberNode implements Member {
         as(Credentials.NOBODY).keepAlive(leaseId, reply);
     }
 
-    void keepAlive(Principal caller, long leaseId, Reply<Outcome> reply) {
-        long id = inFlight.admit(waiting(PendingRequests.Kind.LEASE, reply).renewing());
-        if (id != 0) {
-            member.leaseWork().ask(new LeaseCommand.KeepAlive(id, caller, leaseId, machineState.revision()));
-        }
-    }
-
     @Override
     public void timeToLive(long leaseId, boolean keys, Reply<Outcome> reply) {
         as(Credentials.NOBODY).timeToLive(leaseId, keys, reply);
     }
 
-    void timeToLive(Principal caller, long leaseId, boolean keys, Reply<Outcome> reply) {
-        long id = register(PendingRequests.Kind.LEASE, reply);
-        if (id != 0) {
-            member.leaseWork().ask(new LeaseCommand.TimeToLive(id, caller, leaseId, keys));
-        }
-    }
-
     @Override
     public void leases(Reply<Outcome> reply) {
-        long id = register(PendingRequests.Kind.LEASE, reply);
-        if (id != 0) {
-            member.leaseWork().ask(new LeaseCommand.ListLeases(id));
-        }
-    }
-
-    void leasesByExpiry(long skip, int limit, Reply<Outcome> reply) {
-        long id = register(PendingRequests.Kind.LEASE, reply);
-        if (id != 0) {
-            member.leaseWork().ask(new LeaseCommand.ListByExpiry(id, skip, limit));
-        }
+        leaseCalls.list(reply);
     }
 
     @Override
@@ -598,7 +575,7 @@ public final class MemberNode implements Member {
         return machine != null && machine.browser().isSeat(key);
     }
 
-    MemberContext context() {
+    public MemberContext context() {
         return member;
     }
 }

@@ -14,22 +14,27 @@ import org.jspecify.annotations.Nullable;
  */
 public record VoterHeaps(List<PeerHeap> heaps, int members, long atMillis) {
     /** Longer than a pause of the garbage collector, which a nearly full heap makes likely. */
-    static final long SILENCE_MILLIS = 5000;
+    public static final long SILENCE_MILLIS = 5000;
 
     public static VoterHeaps of(MemberEnvironment env, PeerState peers, List<MemberRecord> members) {
         long now = env.clock().monotonicMillis();
         List<PeerHeap> heaps = new ArrayList<>();
         for (long voter : MemberRecord.voters(members)) {
-            OptionalLong heard = peers.connections.lastHeardMillis(voter);
             if (voter == env.settings().memberId()) {
                 heaps.add(new PeerHeap(voter, env.heap().plan(), 0));
-            } else if (heard.isPresent()
-                    ? now - heard.getAsLong() <= SILENCE_MILLIS
-                    : peers.connections.isConnected(voter, now)) {
+            } else if (heardRecently(peers.connections, voter, now)) {
                 PeerHeap.of(peers, voter, now).ifPresent(heaps::add);
             }
         }
         return new VoterHeaps(heaps, Math.max(1, members.size()), now);
+    }
+
+    private static boolean heardRecently(Connections connections, long voter, long now) {
+        OptionalLong heard = connections.lastHeardMillis(voter);
+        if (heard.isEmpty()) {
+            return connections.isConnected(voter, now);
+        }
+        return now - heard.getAsLong() <= SILENCE_MILLIS;
     }
 
     /** Whether data of this size on this member would soon make it refuse writes, for the sake of some voter. */

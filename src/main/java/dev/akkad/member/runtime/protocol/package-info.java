@@ -1,6 +1,6 @@
 /**
- * The messages of the actors that send to each other, one sealed interface for each. Beside their actors they would make
- * a cycle of packages. Start with {@link dev.akkad.member.runtime.protocol.RaftCommand} and
+ * The messages of the actors that send to each other, one sealed interface for each. Beside their actors they would
+ * make a cycle of packages. Start with {@link dev.akkad.member.runtime.protocol.RaftCommand} and
  * {@link dev.akkad.member.runtime.protocol.KeyspaceCommand}.
  *
  * <p>These messages stay within the process and are never serialized; those between members are

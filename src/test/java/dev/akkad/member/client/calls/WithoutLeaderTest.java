@@ -1,4 +1,4 @@
-package dev.akkad.member;
+package dev.akkad.member.client.calls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,8 +12,7 @@ import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.MemberChange;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Principal;
-import dev.akkad.member.client.calls.MemberNode;
-import dev.akkad.member.client.calls.Timeouts;
+import dev.akkad.member.MemberContexts;
 import dev.akkad.member.client.pending.ChangeRequests;
 import dev.akkad.member.membership.ForwarderCommand;
 import dev.akkad.member.membership.MembershipChangeForwarder;
