@@ -21,8 +21,8 @@ public final class CompareCommand {
                             "rows",
                             "put1,put100,put1000,range1,range100,range1000,srange100,srange1000,txn100,txn1000,"
                                     + "watch1000,watchkeys1000,lease1000,restart1000000",
-                            "loads, each a name and a number: put, range, srange (serializable), txn, lease"
-                                    + " or h2load with the requests in flight; watch with the watchers;"
+                            "loads, each a name and a number: put, range, srange (serializable), txn"
+                                    + " or lease with the requests in flight; watch with the watchers;"
                                     + " watchkeys, putlist or restart with the keys. Or overview, or some of its rows: "
                                     + Rows.ALL.of(OVERVIEW) + ". Or, always with the Go load: "
                                     + Rows.ALL.of(CLIENTS) + "; or storage rows: "
@@ -82,11 +82,6 @@ public final class CompareCommand {
                             "together",
                             "measure all rows of a round on one cluster: much faster, with warmer members."
                                     + " Memory then accumulates over rows. Restart rows still get their own cluster"),
-                    Flag.text(
-                            "h2load",
-                            "",
-                            "the program for rows such as h2load1000 (bin/check --h2load"
-                                    + " fetches .cache/tools/bin/h2load)"),
                     Flag.integer(
                             "keys", 10000, "size of the key space; of backup 50000 and of flood 3000 unless given"),
                     Flag.text(

@@ -85,10 +85,9 @@ final class FlagRules {
         allow("until-snapshot", rows.hasAny("backup"), "the row backup");
         allow("short-seconds large-gib", storage, "storage rows");
         allow("stored-keys", storage || rows.hasAny("million", "ten-million"), "storage rows");
-        allow("h2load", storage || !options.goLoad(), "--load akkad");
         allow("compact-seconds", storage || options.goLoad(), "--load go");
         allow("compact-seconds", storage || numbered, "rows with a number");
-        allow("spread together h2load keep", numbered, "rows with a number");
+        allow("spread together keep", numbered, "rows with a number");
         allow("members", !rows.has(OVERVIEW), "rows with a number");
         allow(AGES + " " + LENGTHS + " apiserver-rate objects", rows.has(OVERVIEW, CLIENTS), "rows of the overview");
         allow("rate", !numbered, "rows of the overview");

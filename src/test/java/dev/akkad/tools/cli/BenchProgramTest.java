@@ -35,7 +35,7 @@ class BenchProgramTest {
                 "range --limit -1 | --limit: -1 (expected: at least 0)",
                 "put --endpoints here | endpoint: here (expected: host:port or http://host:port)",
                 "compare --rows swim7 | --rows: swim7 (expected: one of [put, putlist, range, srange, txn, lease,"
-                        + " watch, watchkeys, restart, h2load] and a number, such as put1000; or overview)",
+                        + " watch, watchkeys, restart] and a number, such as put1000; or overview)",
                 "put --rate -1 | --rate: -1.0 (expected: 0.01 to 10000000)",
                 "apiserver --objects 0 | --objects: 0 (expected: 1 to 1000000)",
                 "apiserver --keys 5 | apiserver names its keys itself: use --objects",

@@ -36,8 +36,7 @@ public record Load(Kind kind, int number) {
         LEASE("lease keep-alive"),
         WATCH("watch, one key"),
         WATCHKEYS("watch, one watcher of a prefix"),
-        RESTART("fill, then restart"),
-        H2LOAD("put by h2load, one key");
+        RESTART("fill, then restart");
 
         private final String words;
 
@@ -124,7 +123,6 @@ public record Load(Kind kind, int number) {
             case WATCH -> new WatchLoad(ofKeys(space, 1), valueLength, number, false);
             case WATCHKEYS -> new WatchLoad(ofKeys(space, number), valueLength, 1, true);
             case RESTART -> UnaryLoad.fill(ofKeys(space, number), valueLength);
-            case H2LOAD -> throw new IllegalStateException("h2load is a program of its own");
         };
     }
 

@@ -1,4 +1,4 @@
-/** The clients that load a cluster: akkad's own, etcd's Go client, and h2load. Start with {@code Load}. */
+/** The clients that load a cluster: akkad's own, and etcd's Go client. Start with {@code Load}. */
 @NullMarked
 package dev.akkad.bench.compare.load;
 

@@ -7,7 +7,6 @@ import dev.akkad.bench.Members;
 import dev.akkad.bench.Probe;
 import dev.akkad.bench.Report;
 import dev.akkad.bench.Target;
-import dev.akkad.bench.compare.load.H2load;
 import dev.akkad.bench.compare.load.Load;
 import dev.akkad.bench.compare.load.LoadGenerator;
 import dev.akkad.bench.compare.probe.ProcessorProbe;
@@ -17,7 +16,6 @@ import dev.akkad.bench.compare.report.Output;
 import dev.akkad.bench.compare.trial.Options;
 import dev.akkad.bench.compare.trial.Trial;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -140,15 +138,9 @@ public final class NumberedRows {
         if (cold && !load.restarts() && warmup > 0) {
             output.failOnErrors(generator.run(new LoadGenerator.Job(targets, WARMUP, false, 0, warmup), Probe.NONE));
         }
-        Report report = switch (load.kind()) {
-            case RESTART -> fill(targets, load, probe);
-            case H2LOAD -> byH2load(leader, load, probe, cluster.directory());
-            default ->
-                generator.run(
-                        new LoadGenerator.Job(
-                                targets, load, load.needsKeys(), warmup * OWN_WARMUP_SHARE, conditions.seconds()),
-                        probe);
-        };
+        LoadGenerator.Job job =
+                new LoadGenerator.Job(targets, load, load.needsKeys(), warmup * OWN_WARMUP_SHARE, conditions.seconds());
+        Report report = load.restarts() ? fill(targets, load, probe) : generator.run(job, probe);
         output.failOnErrors(report);
         if (load.restarts()) {
             cluster.restart();
@@ -162,14 +154,5 @@ public final class NumberedRows {
                 new LoadSettings(targets, load.clients(), load.connections(), 1, load.number(), 0, 0))) {
             return run.run(load.workload(options.space(), conditions.valueSize(), targets.get(0)), probe);
         }
-    }
-
-    private Report byH2load(Target leader, Load load, Probe probe, Path own) throws IOException, InterruptedException {
-        Path program = options.path("h2load");
-        if (program == null) {
-            throw new BenchException("the row " + load.name() + " needs --h2load");
-        }
-        return new H2load(program, own)
-                .run(leader, load, options.space(), conditions.valueSize(), conditions.seconds(), probe);
     }
 }

@@ -154,7 +154,7 @@ final class NumberedTable {
         return values;
     }
 
-    /** A value is 0 where there are no followers, or where h2load does not report it. */
+    /** A value is 0 where there are no followers. */
     private static boolean isShown(Quantity quantity, double value) {
         return value != 0 || quantity.equals(ERRORS);
     }
