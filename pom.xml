@@ -789,6 +789,7 @@
                 <include>dev/akkad/tools/print/*</include>
                 <include>dev/akkad/tools/session/*</include>
                 <include>dev/akkad/tools/client/*</include>
+                <include>dev/akkad/tools/load/*</include>
                 <include>dev/akkad/tools/training/akkadctl/*</include>
                 <include>dev/akkad/base/input/*</include>
                 <include>dev/akkad/base/net/*</include>

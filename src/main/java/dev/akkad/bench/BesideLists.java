@@ -6,6 +6,8 @@ import dev.akkad.tools.client.Connection;
 import dev.akkad.tools.client.Exchange;
 import dev.akkad.tools.client.Loops;
 import dev.akkad.tools.client.Rpcs.KvCalls;
+import dev.akkad.tools.load.Lane;
+import dev.akkad.tools.load.LoadClient;
 import io.netty.buffer.ByteBuf;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,7 +87,7 @@ public final class BesideLists implements Workload {
     }
 
     @Override
-    public Client client(int number, Connection connection, Lane lane) {
+    public LoadClient client(int number, Connection connection, Lane lane) {
         return load.client(number, connection, lane);
     }
 

@@ -6,6 +6,8 @@ import dev.akkad.machine.wire.pb.etcdserverpb.LeaseKeepAliveResponse;
 import dev.akkad.tools.client.Connection;
 import dev.akkad.tools.client.Exchange;
 import dev.akkad.tools.client.Rpcs.LeaseCalls;
+import dev.akkad.tools.load.Lane;
+import dev.akkad.tools.load.LoadClient;
 import io.netty.buffer.ByteBuf;
 import io.netty.util.collection.LongObjectHashMap;
 import java.util.ArrayDeque;
@@ -24,7 +26,7 @@ final class KeepAliveStream extends Exchange {
         this.lane = lane;
     }
 
-    private final class Lease implements Client {
+    private final class Lease implements LoadClient {
         private final long id;
         private final byte[] request;
         private long startNanos;
@@ -57,7 +59,7 @@ final class KeepAliveStream extends Exchange {
         }
     }
 
-    Client client(long leaseId) {
+    LoadClient client(long leaseId) {
         Lease lease = new Lease(leaseId);
         leases.put(leaseId, lease);
         return lease;

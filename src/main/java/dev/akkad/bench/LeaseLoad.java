@@ -5,6 +5,8 @@ import dev.akkad.machine.wire.pb.etcdserverpb.LeaseGrantResponse;
 import dev.akkad.tools.client.Connection;
 import dev.akkad.tools.client.OneCall;
 import dev.akkad.tools.client.Rpcs.LeaseCalls;
+import dev.akkad.tools.load.Lane;
+import dev.akkad.tools.load.LoadClient;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -50,7 +52,7 @@ public final class LeaseLoad implements Workload {
     }
 
     @Override
-    public Client client(int number, Connection connection, Lane lane) {
+    public LoadClient client(int number, Connection connection, Lane lane) {
         return streams.computeIfAbsent(connection, key -> new KeepAliveStream(key, lane))
                 .client(leases.remove());
     }

@@ -2,6 +2,10 @@ package dev.akkad.bench;
 
 import dev.akkad.tools.client.Connection;
 import dev.akkad.tools.client.Loops;
+import dev.akkad.tools.load.ErrorCount;
+import dev.akkad.tools.load.Lane;
+import dev.akkad.tools.load.Latencies;
+import dev.akkad.tools.load.Worker;
 import io.netty.channel.EventLoop;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
@@ -23,18 +27,6 @@ public final class LoadRun implements AutoCloseable {
     private final Loops loops;
     private final List<EventLoop> threads = new ArrayList<>();
     private final List<Connection> connections = new ArrayList<>();
-
-    /** An event loop with its clients. */
-    private record Worker(EventLoop loop, Lane lane, List<Client> clients) {
-        private void begin(long fromNanos, long toNanos, long total) {
-            lane.begin(clients.size(), fromNanos, toNanos, total);
-            clients.forEach(client -> lane.next(client, System.nanoTime()));
-        }
-
-        private void wake(long delayNanos, Pace.Task task) {
-            var unused = loop.schedule(() -> task.run(System.nanoTime()), delayNanos, TimeUnit.NANOSECONDS);
-        }
-    }
 
     private LoadRun(LoadSettings settings) {
         this.settings = settings;
@@ -90,7 +82,7 @@ public final class LoadRun implements AutoCloseable {
             throws BenchException, InterruptedException {
         List<Worker> workers = new ArrayList<>();
         for (EventLoop thread : threads) {
-            workers.add(new Worker(thread, new Lane(workers.size()), new ArrayList<>()));
+            workers.add(new Worker(thread, workers.size()));
         }
         workload.prepare(connections, workers.stream().map(Worker::lane).toList());
         for (int i = 0; i < settings.clients(); i++) {
@@ -103,9 +95,7 @@ public final class LoadRun implements AutoCloseable {
             List<Worker> busy = workers.stream()
                     .filter(worker -> !worker.clients().isEmpty())
                     .toList();
-            for (int i = 0; i < busy.size(); i++) {
-                busy.get(i).lane().pace(new Pace(start, rate, i, busy.size(), busy.get(i)::wake));
-            }
+            Worker.pace(busy, start, rate);
         }
         long from = start + (long) (warmupSeconds * NANOS_PER_SECOND);
         long to = from + (long) (seconds * NANOS_PER_SECOND);
@@ -113,7 +103,7 @@ public final class LoadRun implements AutoCloseable {
         for (Worker worker : workers) {
             long share = total == 0 ? -1 : share(total, before, worker.clients().size());
             before += worker.clients().size();
-            worker.loop().execute(() -> worker.begin(from, to, share));
+            worker.begin(from, to, share);
         }
         return measure(workload, workers, from, to, total > 0, rate, probe);
     }
@@ -197,7 +187,7 @@ public final class LoadRun implements AutoCloseable {
     private static List<Lane.Tally> tallies(List<Worker> workers) throws BenchException, InterruptedException {
         List<Lane.Tally> tallies = new ArrayList<>();
         for (Worker worker : workers) {
-            tallies.add(Futures.await(worker.loop().submit(worker.lane()::tally), TIMEOUT_SECONDS, "count"));
+            tallies.add(Futures.await(worker.tally(), TIMEOUT_SECONDS, "count"));
         }
         return tallies;
     }

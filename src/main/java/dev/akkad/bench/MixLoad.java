@@ -1,6 +1,8 @@
 package dev.akkad.bench;
 
 import dev.akkad.tools.client.Connection;
+import dev.akkad.tools.load.Lane;
+import dev.akkad.tools.load.LoadClient;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -60,7 +62,7 @@ public final class MixLoad implements Workload {
                 objects,
                 valueLength,
                 mayEraseOthers ? List.of() : OtherKeys.absent(),
-                lanes.get(0).random,
+                lanes.get(0).random(),
                 new MixWatches(first, lanes.get(0)));
         for (int from = 0; from < objects; from += CREATES_AT_ONCE) {
             IntStream some = IntStream.range(from, Math.min(objects, from + CREATES_AT_ONCE));
@@ -83,9 +85,9 @@ public final class MixLoad implements Workload {
     }
 
     @Override
-    public Client client(int number, Connection connection, Lane lane) {
+    public LoadClient client(int number, Connection connection, Lane lane) {
         MixCalls mix = Objects.requireNonNull(calls);
-        return new Client() {
+        return new LoadClient() {
             @Override
             public boolean canSend() {
                 return connection.isOpen();

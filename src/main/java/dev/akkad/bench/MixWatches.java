@@ -7,6 +7,7 @@ import dev.akkad.machine.wire.pb.etcdserverpb.WatchRequest;
 import dev.akkad.tools.client.Connection;
 import dev.akkad.tools.client.Exchange;
 import dev.akkad.tools.client.Rpcs.WatchCalls;
+import dev.akkad.tools.load.Lane;
 import io.netty.buffer.ByteBuf;
 import java.util.ArrayDeque;
 import java.util.List;

@@ -1,5 +1,7 @@
 package dev.akkad.bench;
 
+import dev.akkad.tools.load.ErrorCount;
+import dev.akkad.tools.load.Latencies;
 import java.util.Map;
 import java.util.TreeMap;
 

@@ -3,10 +3,12 @@ package dev.akkad.bench;
 import dev.akkad.machine.wire.GrpcCode;
 import dev.akkad.tools.client.Connection;
 import dev.akkad.tools.client.Exchange;
+import dev.akkad.tools.load.Lane;
+import dev.akkad.tools.load.LoadClient;
 import io.netty.buffer.ByteBuf;
 
 /** A client of unary calls. */
-final class UnaryClient extends Exchange implements Client {
+final class UnaryClient extends Exchange implements LoadClient {
     private final Connection connection;
     private final Lane lane;
     private final Calls calls;

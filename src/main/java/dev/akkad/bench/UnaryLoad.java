@@ -8,6 +8,8 @@ import dev.akkad.machine.wire.pb.etcdserverpb.RequestOp;
 import dev.akkad.machine.wire.pb.etcdserverpb.TxnRequest;
 import dev.akkad.tools.client.Connection;
 import dev.akkad.tools.client.Rpcs.KvCalls;
+import dev.akkad.tools.load.Lane;
+import dev.akkad.tools.load.LoadClient;
 import io.netty.buffer.ByteBuf;
 import java.util.HashMap;
 import java.util.Map;
@@ -115,7 +117,7 @@ public final class UnaryLoad implements Workload {
     }
 
     @Override
-    public Client client(int number, Connection connection, Lane lane) {
+    public LoadClient client(int number, Connection connection, Lane lane) {
         return new UnaryClient(connection, lane, requests.computeIfAbsent(lane, Requests::new));
     }
 
@@ -139,8 +141,8 @@ public final class UnaryLoad implements Workload {
 
         @Override
         public void write(ByteBuf out) {
-            long key = sequence == null ? lane.random.nextInt(space.keys()) : sequence.getAndIncrement() % space.keys();
-            own.key(key).write(out, values, values.offset(lane.random));
+            long key = sequence == null ? lane.random().nextInt(space.keys()) : sequence.getAndIncrement() % space.keys();
+            own.key(key).write(out, values, values.offset(lane.random()));
         }
 
         /** A range must find keys and a transaction must have succeeded: both are field 2. */

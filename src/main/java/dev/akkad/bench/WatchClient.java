@@ -4,10 +4,12 @@ import dev.akkad.machine.wire.GrpcCode;
 import dev.akkad.tools.client.Connection;
 import dev.akkad.tools.client.Exchange;
 import dev.akkad.tools.client.Rpcs.KvCalls;
+import dev.akkad.tools.load.Lane;
+import dev.akkad.tools.load.LoadClient;
 import io.netty.buffer.ByteBuf;
 
 /** Puts a key and waits for the answer and for one event from each watcher. */
-final class WatchClient extends Exchange implements Client {
+final class WatchClient extends Exchange implements LoadClient {
     private final int number;
     private final Connection connection;
     private final Lane lane;
@@ -69,7 +71,7 @@ final class WatchClient extends Exchange implements Client {
 
     @Override
     protected void writeRequest(ByteBuf out) {
-        put.key(lane.random.nextInt(space.keys())).stamp(number, startNanos).write(out);
+        put.key(lane.random().nextInt(space.keys())).stamp(number, startNanos).write(out);
     }
 
     @Override

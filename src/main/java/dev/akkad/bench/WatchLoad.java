@@ -5,6 +5,8 @@ import dev.akkad.machine.wire.pb.etcdserverpb.PutRequest;
 import dev.akkad.machine.wire.pb.etcdserverpb.WatchCreateRequest;
 import dev.akkad.machine.wire.pb.etcdserverpb.WatchRequest;
 import dev.akkad.tools.client.Connection;
+import dev.akkad.tools.load.Lane;
+import dev.akkad.tools.load.LoadClient;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -79,7 +81,7 @@ public final class WatchLoad implements Workload {
     }
 
     @Override
-    public Client client(int number, Connection connection, Lane lane) {
+    public LoadClient client(int number, Connection connection, Lane lane) {
         WatchClient client = new WatchClient(number, connection, lane, put, space, watchers);
         clients.add(client);
         return client;

@@ -6,6 +6,7 @@ import dev.akkad.machine.wire.GrpcCode;
 import dev.akkad.tools.client.Connection;
 import dev.akkad.tools.client.Exchange;
 import dev.akkad.tools.client.Rpcs.WatchCalls;
+import dev.akkad.tools.load.Lane;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.util.List;

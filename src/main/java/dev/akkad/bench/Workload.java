@@ -1,6 +1,8 @@
 package dev.akkad.bench;
 
 import dev.akkad.tools.client.Connection;
+import dev.akkad.tools.load.Lane;
+import dev.akkad.tools.load.LoadClient;
 import java.util.List;
 
 /** What the clients of one run do. */
@@ -14,5 +16,5 @@ public interface Workload {
     default void prepare(List<Connection> connections, List<Lane> lanes) throws BenchException, InterruptedException {}
 
     /** The client of this number, counted from 0. */
-    Client client(int number, Connection connection, Lane lane);
+    LoadClient client(int number, Connection connection, Lane lane);
 }

@@ -3,9 +3,8 @@
  * {@link dev.akkad.bench.LoadRun}, which connects, warms up, measures and returns a
  * {@link dev.akkad.bench.Report}. A {@link dev.akkad.bench.Workload} defines what a client does.
  *
- * <p>N clients share M connections and each has one request in flight. Each event loop has its own
- * {@link dev.akkad.bench.Lane} (clients, random generator, histogram), so nothing is shared during a run. A
- * client sends when its last request is answered, or when a {@link dev.akkad.bench.Pace} says that one is due.
+ * <p>N clients share M connections. Each event loop is a {@link dev.akkad.tools.load.Worker}, which decides when its
+ * clients send.
  *
  * <p>The generator shares CPUs with the servers, so it encodes each request once and reads only the fields that
  * it checks. It never asks which server it talks to: etcd and akkad get the same bytes.

@@ -3,6 +3,8 @@ package dev.akkad.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.machine.wire.GrpcCode;
+import dev.akkad.tools.load.ErrorCount;
+import dev.akkad.tools.load.Latencies;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.bench.BenchException;
-import dev.akkad.bench.ErrorCount;
 import dev.akkad.bench.Probe;
 import dev.akkad.bench.Report;
+import dev.akkad.tools.load.ErrorCount;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.StringReader;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.bench.BenchException;
-import dev.akkad.bench.ErrorCount;
 import dev.akkad.bench.Report;
+import dev.akkad.tools.load.ErrorCount;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -30,6 +30,7 @@ public final class CheckCommands {
     private static final double ENOUGH = 0.9;
     private static final double SLOWEST_SECONDS_MAX = 0.5;
     private static final double DEVIATION_SECONDS_MAX = 0.1;
+    private static final double NANOS_PER_SECOND = 1e9;
     private static final int DATA_BYTES = 512;
     private static final int PERF_KEY_BYTES = 256;
     private static final int PERF_VALUE_BYTES = 1024;
@@ -86,12 +87,9 @@ public final class CheckCommands {
         requireEmpty(session);
         Duration duration = session.flags().duration("duration");
         Progress progress = new Progress(session.io(), "check perf");
-        PutLoad.Result result;
-        try (PutLoad load = PutLoad.connect(session, size.clients())) {
-            String prefix = session.flags().text("prefix");
-            long total = size.perSecond() * duration.toMillis() / 1000;
-            result = load.run(prefix, PERF_KEY_BYTES, PERF_VALUE_BYTES, total, size.perSecond(), progress);
-        }
+        long total = size.perSecond() * duration.toMillis() / 1000;
+        PutLoad.Result result = new PutLoad(session.flags().text("prefix"), PERF_KEY_BYTES, PERF_VALUE_BYTES)
+                .run(session.client(), size.clients(), total, size.perSecond(), progress);
         progress.end();
         cleanUp(session);
         boolean isGood = report(session.io().out(), result, size.perSecond());
@@ -108,23 +106,26 @@ public final class CheckCommands {
             result.errors().forEach((text, count) -> out.println("FAIL: ERROR(" + text + ") -> " + count));
             isGood = false;
         }
-        long throughput = (long) (result.count() / result.seconds());
-        if (result.count() / result.seconds() / limit > ENOUGH) {
+        double perSecond = result.latencies().count() / result.seconds();
+        long throughput = (long) perSecond;
+        if (perSecond / limit > ENOUGH) {
             out.println("PASS: Throughput is " + throughput + " writes/s");
         } else {
             out.println("FAIL: Throughput too low: " + throughput + " writes/s");
             isGood = false;
         }
-        if (result.slowestSeconds() <= SLOWEST_SECONDS_MAX) {
-            out.println("PASS: Slowest request took " + seconds(result.slowestSeconds()));
+        double slowest = result.latencies().max() / NANOS_PER_SECOND;
+        if (slowest <= SLOWEST_SECONDS_MAX) {
+            out.println("PASS: Slowest request took " + seconds(slowest));
         } else {
-            out.println("Slowest request took too long: " + seconds(result.slowestSeconds()));
+            out.println("Slowest request took too long: " + seconds(slowest));
             isGood = false;
         }
-        if (result.deviationSeconds() <= DEVIATION_SECONDS_MAX) {
-            out.println("PASS: Stddev is " + seconds(result.deviationSeconds()));
+        double deviation = result.latencies().deviation() / NANOS_PER_SECOND;
+        if (deviation <= DEVIATION_SECONDS_MAX) {
+            out.println("PASS: Stddev is " + seconds(deviation));
         } else {
-            out.println("Stddev too high: " + seconds(result.deviationSeconds()));
+            out.println("Stddev too high: " + seconds(deviation));
             isGood = false;
         }
         return isGood;
@@ -141,11 +142,8 @@ public final class CheckCommands {
         session.println("Start data scale check for work load [" + size.keys() + " key-value pairs, " + 2 * DATA_BYTES
                 + " bytes per key-value, " + size.clients() + " concurrent clients].");
         Progress progress = new Progress(session.io(), "check datascale");
-        PutLoad.Result result;
-        try (PutLoad load = PutLoad.connect(session, size.clients())) {
-            String prefix = session.flags().text("prefix");
-            result = load.run(prefix, DATA_BYTES, DATA_BYTES, size.keys(), 0, progress);
-        }
+        PutLoad.Result result = new PutLoad(session.flags().text("prefix"), DATA_BYTES, DATA_BYTES)
+                .run(session.client(), size.clients(), size.keys(), 0, progress);
         progress.end();
         double used = (memory(session) - before) / (1 << 20);
         cleanUp(session);

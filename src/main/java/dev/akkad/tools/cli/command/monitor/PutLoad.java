@@ -1,138 +1,155 @@
 package dev.akkad.tools.cli.command.monitor;
 
 import com.google.protobuf.ByteString;
+import dev.akkad.base.DaemonThreads;
 import dev.akkad.machine.wire.pb.etcdserverpb.PutRequest;
 import dev.akkad.tools.client.Client;
 import dev.akkad.tools.client.Deadline;
 import dev.akkad.tools.client.RpcException;
 import dev.akkad.tools.client.Rpcs.KvCalls;
+import dev.akkad.tools.load.Lane;
+import dev.akkad.tools.load.Latencies;
+import dev.akkad.tools.load.LoadClient;
+import dev.akkad.tools.load.Worker;
 import dev.akkad.tools.parser.Failure;
 import dev.akkad.tools.session.Arguments;
 import dev.akkad.tools.session.Progress;
 import dev.akkad.tools.session.Session;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.SplittableRandom;
 import java.util.TreeMap;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A put load from many clients, each with its own connection and one request in flight. */
-final class PutLoad implements AutoCloseable {
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+/** The puts of etcdctl's checks, from clients that each have their own connection and login. */
+final class PutLoad {
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(30);
+    private static final long PROGRESS_MILLIS = 100;
 
     /** @param errors the number of failures by message */
-    record Result(
-            long count, double seconds, double slowestSeconds, double deviationSeconds, Map<String, Long> errors) {}
+    record Result(Latencies latencies, double seconds, Map<String, Long> errors) {}
 
-    private final List<Client> clients;
-    private final BlockingQueue<Client> idle;
+    /** A client blocks while it connects, so this is no event loop. It drops answers that come after a failure. */
+    private final Worker worker = new Worker(
+            new ScheduledThreadPoolExecutor(1, DaemonThreads.factory("load"), new ThreadPoolExecutor.DiscardPolicy()),
+            System.nanoTime());
+
+    private final Lane lane = worker.lane();
     private final Map<String, Long> errors = new TreeMap<>();
-    private long count;
-    private double slowest;
-    private double sum;
-    private double squares;
+    private final AtomicLong sent = new AtomicLong();
+    private final ByteString prefix;
+    private final int keyBytes;
+    private final ByteString value;
 
-    private PutLoad(List<Client> clients) {
-        this.clients = clients;
-        this.idle = new LinkedBlockingQueue<>(clients);
-    }
-
-    static PutLoad connect(Session session, int clients) throws Failure {
-        List<Client> connected = new ArrayList<>();
-        for (int i = 0; i < clients; i++) {
-            connected.add(session.client().at(session.client().settings().addresses()));
-        }
-        return new PutLoad(connected);
+    PutLoad(String prefix, int keyBytes, int valueBytes) {
+        this.prefix = Arguments.bytes(prefix);
+        this.keyBytes = keyBytes;
+        this.value = ByteString.copyFrom(new byte[valueBytes]);
     }
 
     /** @param perSecond rate limit; 0 for none */
-    Result run(String prefix, int keyBytes, int valueBytes, long total, int perSecond, Progress progress)
+    Result run(Client model, int clients, long total, int perSecond, Progress progress)
             throws Failure, InterruptedException {
-        SplittableRandom random = new SplittableRandom();
-        ByteString value = ByteString.copyFrom(new byte[valueBytes]);
-        ByteString begin = Arguments.bytes(prefix);
-        long beginNanos = System.nanoTime();
-        for (long i = 0; i < total; i++) {
-            if (perSecond > 0) {
-                waitUntil(beginNanos + i * TimeUnit.SECONDS.toNanos(1) / perSecond);
+        List<Client> copies = Stream.generate(model::copy).limit(clients).toList();
+        copies.forEach(client -> worker.clients().add(new Writer(client)));
+        long startNanos = System.nanoTime();
+        if (perSecond > 0) {
+            Worker.pace(List.of(worker), startNanos, perSecond);
+        }
+        try {
+            worker.begin(startNanos, startNanos, total);
+            while (!awaitEnd()) {
+                progress.at(sent.get(), total);
             }
-            PutRequest put = PutRequest.newBuilder()
-                    .setKey(begin.concat(key(random, keyBytes)))
-                    .setValue(value)
-                    .build();
-            put(idle.take(), put);
-            progress.at(i, total);
-        }
-        for (int i = 0; i < clients.size(); i++) {
-            idle.take();
-        }
-        double seconds = (System.nanoTime() - beginNanos) / 1e9;
-        return result(seconds);
-    }
-
-    private synchronized Result result(double seconds) {
-        double mean = count == 0 ? 0 : sum / count;
-        double variance = count == 0 ? 0 : Math.max(0, squares / count - mean * mean);
-        return new Result(count, seconds, slowest, Math.sqrt(variance), Map.copyOf(errors));
-    }
-
-    private static void waitUntil(long nanos) {
-        for (long left = nanos - System.nanoTime(); left > 0; left = nanos - System.nanoTime()) {
-            LockSupport.parkNanos(left);
+            double seconds = (System.nanoTime() - startNanos) / 1e9;
+            return new Result(worker.tally().get().latencies(), seconds, Map.copyOf(errors));
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof RpcException unconnected) {
+                throw Session.failure(Failure.ERROR, unconnected);
+            }
+            throw new IllegalStateException(e.getCause());
+        } finally {
+            worker.thread().shutdownNow();
+            copies.forEach(Client::close);
         }
     }
 
-    /** A random varint padded with zeros, like etcdctl's keys. */
-    private static ByteString key(SplittableRandom random, int bytes) {
-        byte[] key = new byte[bytes];
-        long number = random.nextLong() >>> 1;
+    /** Waits a moment, and returns whether the load has ended. */
+    private boolean awaitEnd() throws ExecutionException, InterruptedException {
+        try {
+            lane.idle().get(PROGRESS_MILLIS, TimeUnit.MILLISECONDS);
+            return true;
+        } catch (TimeoutException e) {
+            return false;
+        }
+    }
+
+    /** A key ends with a random varint padded with zeros, as etcdctl's do. */
+    private PutRequest nextPut() {
+        byte[] key = new byte[keyBytes];
+        long number = lane.random().nextLong() >>> 1;
         int i = 0;
         for (; number >= 0x80; number >>>= 7) {
             key[i++] = (byte) (number & 0x7f | 0x80);
         }
         key[i] = (byte) number;
-        return ByteString.copyFrom(key);
+        return PutRequest.newBuilder()
+                .setKey(prefix.concat(ByteString.copyFrom(key)))
+                .setValue(value)
+                .build();
     }
 
-    private void put(Client client, PutRequest put) throws Failure, InterruptedException {
-        long beginNanos = System.nanoTime();
-        try {
-            client.open(
-                    KvCalls.PUT,
-                    put,
-                    true,
-                    List.of(),
-                    Runnable::run,
-                    answer -> {},
-                    end -> ended(client, end, (System.nanoTime() - beginNanos) / 1e9),
-                    Deadline.after(TIMEOUT));
-        } catch (RpcException e) {
-            throw Session.failure(Failure.ERROR, e);
+    private final class Writer implements LoadClient {
+        private final Client client;
+
+        private Writer(Client client) {
+            this.client = client;
         }
-    }
 
-    private void ended(Client client, @Nullable RpcException failure, double seconds) {
-        synchronized (this) {
-            if (failure == null) {
-                count++;
-                slowest = Math.max(slowest, seconds);
-                sum += seconds;
-                squares += seconds * seconds;
-            } else {
-                errors.merge(String.valueOf(failure.getMessage()), 1L, Long::sum);
+        @Override
+        public boolean canSend() {
+            return !lane.idle().isDone();
+        }
+
+        /** Like etcdctl, it times a put from when it is sent, and not from when it was due. */
+        @Override
+        public void send(long dueNanos) {
+            PutRequest put = nextPut();
+            long startNanos = System.nanoTime();
+            sent.incrementAndGet();
+            try {
+                client.open(
+                        KvCalls.PUT,
+                        put,
+                        true,
+                        List.of(),
+                        Runnable::run,
+                        response -> {},
+                        failure -> ended(startNanos, failure),
+                        Deadline.after(CONNECT_TIMEOUT));
+            } catch (RpcException | InterruptedException | RuntimeException e) {
+                lane.idle().completeExceptionally(e);
             }
         }
-        idle.add(client);
-    }
 
-    @Override
-    public void close() {
-        clients.forEach(Client::close);
+        /** The clock is read on the event loop, because the worker may be waiting for another client's connection. */
+        private void ended(long startNanos, @Nullable RpcException failure) {
+            long endNanos = System.nanoTime();
+            worker.thread().execute(() -> {
+                if (failure == null) {
+                    lane.succeeded(startNanos, endNanos);
+                } else {
+                    errors.merge(String.valueOf(failure.getMessage()), 1L, Long::sum);
+                }
+                lane.next(this, System.nanoTime());
+            });
+        }
     }
 }

@@ -1,4 +1,4 @@
-package dev.akkad.bench;
+package dev.akkad.tools.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,7 +12,7 @@ class LaneTest {
     private final Lane lane = new Lane(1);
     private final ArrayDeque<Pace.Task> alarms = new ArrayDeque<>();
     private final List<Long> sent = new ArrayList<>();
-    private final Client client = new Client() {
+    private final LoadClient client = new LoadClient() {
         @Override
         public boolean canSend() {
             return true;

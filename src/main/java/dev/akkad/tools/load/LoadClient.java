@@ -1,7 +1,7 @@
-package dev.akkad.bench;
+package dev.akkad.tools.load;
 
-/** One client: at most one request in flight. Its {@link Lane} calls it, on the event loop of its connection. */
-public interface Client {
+/** One client: at most one request in flight. Its {@link Lane} calls it, on the lane's thread. */
+public interface LoadClient {
     /** False once its connection or stream is gone. */
     boolean canSend();
 

@@ -1,4 +1,4 @@
-package dev.akkad.bench;
+package dev.akkad.tools.load;
 
 /** When the requests of an even stream are due. The times are fixed beforehand: a slow answer moves none of them. */
 final class Pace {
@@ -7,7 +7,7 @@ final class Pace {
     private final Alarm alarm;
     private long taken;
 
-    /** Runs a task later, on the lane's event loop. */
+    /** Runs a task later, on the lane's thread. */
     interface Alarm {
         void set(long delayNanos, Task task);
     }

@@ -1,4 +1,4 @@
-package dev.akkad.bench;
+package dev.akkad.tools.load;
 
 /**
  * The errors of one gRPC status.
@@ -6,7 +6,7 @@ package dev.akkad.bench;
  * @param firstText the message of the first one
  */
 public record ErrorCount(long count, String firstText) {
-    ErrorCount and(ErrorCount more) {
+    public ErrorCount and(ErrorCount more) {
         return new ErrorCount(count + more.count, firstText);
     }
 }

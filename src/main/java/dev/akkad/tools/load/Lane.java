@@ -1,4 +1,4 @@
-package dev.akkad.bench;
+package dev.akkad.tools.load;
 
 import dev.akkad.machine.wire.GrpcCode;
 import java.util.ArrayDeque;
@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The clients and measurements of one event loop. Only that loop uses it between {@link #begin} and {@link #tally}.
+ * The clients and measurements of one thread. Only that thread uses it between {@link #begin} and {@link #tally}.
  *
  * <p>A latency counts if its request ends inside the measured window; with a fixed number of requests, if the request
  * began after the warm-up; with a {@link Pace}, if it was due after the warm-up, however late it ends. Errors count
@@ -19,10 +19,10 @@ public final class Lane {
     private final Latencies latencies = new Latencies();
     private final Map<Integer, ErrorCount> errors = new TreeMap<>();
     private final CompletableFuture<Void> idle = new CompletableFuture<>();
-    final SplittableRandom random;
+    private final SplittableRandom random;
 
     /** Clients that wait for the next request to be due. */
-    private final ArrayDeque<Client> free = new ArrayDeque<>();
+    private final ArrayDeque<LoadClient> free = new ArrayDeque<>();
 
     private @Nullable Pace pace;
     private boolean alarmSet;
@@ -34,8 +34,12 @@ public final class Lane {
     private long lastNanos;
     private long ended;
 
-    Lane(long seed) {
+    public Lane(long seed) {
         random = new SplittableRandom(seed);
+    }
+
+    public SplittableRandom random() {
+        return random;
     }
 
     /**
@@ -44,7 +48,7 @@ public final class Lane {
      * @param ended all completed requests, measured or not
      * @param unsent requests of an even stream for which no client was free
      */
-    record Tally(
+    public record Tally(
             Latencies latencies,
             Map<Integer, ErrorCount> errors,
             int active,
@@ -71,7 +75,7 @@ public final class Lane {
     }
 
     /** A client has no request in flight: it sends the next one now, or when that is due, or stops. */
-    void next(Client client, long nowNanos) {
+    public void next(LoadClient client, long nowNanos) {
         if (pace != null) {
             free.add(client);
             sendDue(pace, nowNanos);
@@ -90,7 +94,7 @@ public final class Lane {
                 wakeAfter(even, dueNanos - nowNanos);
                 return;
             }
-            Client client = free.remove();
+            LoadClient client = free.remove();
             if (!over && client.canSend() && mayBegin(dueNanos)) {
                 even.take();
                 client.send(dueNanos);
@@ -121,7 +125,7 @@ public final class Lane {
         return budget-- > 0;
     }
 
-    void succeeded(long startNanos, long nowNanos) {
+    public void succeeded(long startNanos, long nowNanos) {
         ended++;
         boolean counts = bounded || pace != null
                 ? startNanos - fromNanos >= 0
@@ -132,13 +136,13 @@ public final class Lane {
         }
     }
 
-    void failed(GrpcCode status, String text) {
+    public void failed(GrpcCode status, String text) {
         ended++;
         errors.merge(status.number(), new ErrorCount(1, text), ErrorCount::and);
     }
 
     /** A request has ended. */
-    void ended(long startNanos, long nowNanos, GrpcCode status, String text) {
+    public void ended(long startNanos, long nowNanos, GrpcCode status, String text) {
         if (status == GrpcCode.OK) {
             succeeded(startNanos, nowNanos);
         } else {
@@ -153,8 +157,8 @@ public final class Lane {
         }
     }
 
-    /** Complete once every client has stopped. */
-    CompletableFuture<Void> idle() {
+    /** Completes once every client has stopped. A client that fails it ends the load. */
+    public CompletableFuture<Void> idle() {
         return idle;
     }
 

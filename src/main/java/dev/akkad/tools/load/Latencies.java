@@ -1,27 +1,30 @@
-package dev.akkad.bench;
+package dev.akkad.tools.load;
 
 /** A histogram of nanoseconds, exact to a thousandth: a value's bucket is its exponent and its ten following bits. */
-final class Latencies {
+public final class Latencies {
     private static final int PRECISION_BITS = 10;
 
     private final long[] counts = new long[bucketOf(Long.MAX_VALUE) + 1];
     private long count;
     private double sum;
+    private double squares;
     private long max;
 
-    void add(long nanos) {
+    public void add(long nanos) {
         counts[bucketOf(nanos)]++;
         count++;
         sum += (double) nanos;
+        squares += (double) nanos * (double) nanos;
         max = Math.max(max, nanos);
     }
 
-    void addAll(Latencies other) {
+    public void addAll(Latencies other) {
         for (int bucket = 0; bucket < counts.length; bucket++) {
             counts[bucket] += other.counts[bucket];
         }
         count += other.count;
         sum += other.sum;
+        squares += other.squares;
         max = Math.max(max, other.max);
     }
 
@@ -31,20 +34,25 @@ final class Latencies {
         return copy;
     }
 
-    long count() {
+    public long count() {
         return count;
     }
 
-    double mean() {
+    public double mean() {
         return count == 0 ? 0 : sum / count;
     }
 
-    long max() {
+    /** The standard deviation. */
+    public double deviation() {
+        return count == 0 ? 0 : Math.sqrt(Math.max(0, squares / count - mean() * mean()));
+    }
+
+    public long max() {
         return max;
     }
 
     /** The value that so many in a thousand do not exceed, rounded up. */
-    long atPerMille(int perMille) {
+    public long atPerMille(int perMille) {
         int bucket = 0;
         long upToBucket = counts[0];
         while (upToBucket * 1_000 < count * perMille) {

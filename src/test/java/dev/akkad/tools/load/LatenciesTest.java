@@ -1,4 +1,4 @@
-package dev.akkad.bench;
+package dev.akkad.tools.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,6 +7,19 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 final class LatenciesTest {
+    @Test
+    void theDeviationIsThatOfAllValues() {
+        Latencies all = new Latencies();
+        assertThat(all.deviation()).isZero();
+        Latencies others = new Latencies();
+        LongStream.of(2, 4, 4, 4).forEach(all::add);
+        LongStream.of(5, 5, 7, 9).forEach(others::add);
+
+        all.addAll(others);
+
+        assertThat(all.deviation()).isEqualTo(2);
+    }
+
     @Test
     void quantilesOfAnyMagnitudeAreRoundedUpByAThousandthAtMost() {
         Random random = new Random(1);
