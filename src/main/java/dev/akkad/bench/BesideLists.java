@@ -3,8 +3,8 @@ package dev.akkad.bench;
 import dev.akkad.machine.wire.GrpcCode;
 import dev.akkad.machine.wire.pb.etcdserverpb.RangeRequest;
 import dev.akkad.tools.client.Connection;
-import dev.akkad.tools.client.Exchange;
 import dev.akkad.tools.client.Loops;
+import dev.akkad.tools.client.QueuedExchange;
 import dev.akkad.tools.client.Rpcs.KvCalls;
 import dev.akkad.tools.load.Lane;
 import dev.akkad.tools.load.LoadClient;
@@ -91,48 +91,27 @@ public final class BesideLists implements Workload {
         return load.client(number, connection, lane);
     }
 
-    private final class Lister extends Exchange {
-        private final Connection connection;
+    private final class Lister extends QueuedExchange {
         private final BiConsumer<GrpcCode, String> failed;
         private final CompletableFuture<Void> stopped = new CompletableFuture<>();
         private boolean stopping;
 
         private Lister(Connection connection, BiConsumer<GrpcCode, String> failed) {
-            this.connection = connection;
+            super(connection, KvCalls.RANGE.path(), true, List.of());
             this.failed = failed;
         }
 
         private void next() {
-            if (stopping || !connection.isOpen()) {
+            if (stopping || !connection().isOpen()) {
                 stopped.complete(null);
             } else {
-                connection.open(this);
+                open(list);
             }
         }
 
         private void stop() {
             stopping = true;
-            connection.close(); // abandons the list in flight
-        }
-
-        @Override
-        protected String path() {
-            return KvCalls.RANGE.path();
-        }
-
-        @Override
-        protected boolean unary() {
-            return true;
-        }
-
-        @Override
-        protected int requestLength() {
-            return list.length;
-        }
-
-        @Override
-        protected void writeRequest(ByteBuf out) {
-            out.writeBytes(list);
+            connection().close(); // abandons the list in flight
         }
 
         /** Gathering megabytes would make the collector stop the load that is timed. */

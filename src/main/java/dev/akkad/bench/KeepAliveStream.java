@@ -4,25 +4,21 @@ import dev.akkad.machine.wire.GrpcCode;
 import dev.akkad.machine.wire.pb.etcdserverpb.LeaseKeepAliveRequest;
 import dev.akkad.machine.wire.pb.etcdserverpb.LeaseKeepAliveResponse;
 import dev.akkad.tools.client.Connection;
-import dev.akkad.tools.client.Exchange;
+import dev.akkad.tools.client.QueuedExchange;
 import dev.akkad.tools.client.Rpcs.LeaseCalls;
 import dev.akkad.tools.load.Lane;
 import dev.akkad.tools.load.LoadClient;
 import io.netty.buffer.ByteBuf;
 import io.netty.util.collection.LongObjectHashMap;
-import java.util.ArrayDeque;
 import java.util.List;
 
 /** One stream of keep-alives for several leases, each with one keep-alive in flight. */
-final class KeepAliveStream extends Exchange {
-    private final Connection connection;
+final class KeepAliveStream extends QueuedExchange {
     private final Lane lane;
     private final LongObjectHashMap<Lease> leases = new LongObjectHashMap<>();
-    /** Leases whose keep-alive is not written yet, in order. */
-    private final ArrayDeque<Lease> unsent = new ArrayDeque<>();
 
     KeepAliveStream(Connection connection, Lane lane) {
-        this.connection = connection;
+        super(connection, LeaseCalls.KEEP_ALIVE.path(), false, List.of());
         this.lane = lane;
     }
 
@@ -39,15 +35,14 @@ final class KeepAliveStream extends Exchange {
 
         @Override
         public boolean canSend() {
-            return leases.containsKey(id) && connection.isOpen();
+            return leases.containsKey(id) && connection().isOpen();
         }
 
         @Override
         public void send(long dueNanos) {
             startNanos = dueNanos;
             waiting = true;
-            unsent.add(this);
-            connection.send(KeepAliveStream.this);
+            KeepAliveStream.this.send(request);
         }
 
         private void answered(long ttlSeconds) {
@@ -63,26 +58,6 @@ final class KeepAliveStream extends Exchange {
         Lease lease = new Lease(leaseId);
         leases.put(leaseId, lease);
         return lease;
-    }
-
-    @Override
-    protected String path() {
-        return LeaseCalls.KEEP_ALIVE.path();
-    }
-
-    @Override
-    protected boolean unary() {
-        return false;
-    }
-
-    @Override
-    protected int requestLength() {
-        return unsent.element().request.length;
-    }
-
-    @Override
-    protected void writeRequest(ByteBuf out) {
-        out.writeBytes(unsent.remove().request);
     }
 
     @Override
@@ -102,7 +77,6 @@ final class KeepAliveStream extends Exchange {
         List<Lease> orphans =
                 leases.values().stream().filter(lease -> lease.waiting).toList();
         leases.clear();
-        unsent.clear();
         for (Lease orphan : orphans) {
             lane.failed(status, text.isEmpty() ? "a stream of keep-alives has ended" : text);
             lane.next(orphan, System.nanoTime());

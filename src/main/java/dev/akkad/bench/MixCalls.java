@@ -37,7 +37,7 @@ final class MixCalls {
     private final Values values;
     private final List<Compare> mayCompact;
     private final SplittableRandom random;
-    private final MixWatches watches;
+    private final WatchStream watches;
     /** When each object was last changed; 0 while it is deleted. */
     private final long[] revisions;
 
@@ -51,7 +51,7 @@ final class MixCalls {
     private long compactionVersion;
 
     /** @param mayCompact what must hold at each compaction */
-    MixCalls(int objects, int valueLength, List<Compare> mayCompact, SplittableRandom random, MixWatches watches) {
+    MixCalls(int objects, int valueLength, List<Compare> mayCompact, SplittableRandom random, WatchStream watches) {
         this.values = Values.of(valueLength);
         this.mayCompact = mayCompact;
         this.random = random;

@@ -63,7 +63,7 @@ public final class MixLoad implements Workload {
                 valueLength,
                 mayEraseOthers ? List.of() : OtherKeys.absent(),
                 lanes.get(0).random(),
-                new MixWatches(first, lanes.get(0)));
+                new WatchStream(first, List.of("hasleader", "true"), lanes.get(0), (event, nowNanos) -> {}));
         for (int from = 0; from < objects; from += CREATES_AT_ONCE) {
             IntStream some = IntStream.range(from, Math.min(objects, from + CREATES_AT_ONCE));
             onLoop(

@@ -40,9 +40,4 @@ final class Responses {
         }
         return false;
     }
-
-    /** Whether a boolean field of the response is true. */
-    static boolean isSet(ByteBuf buffer, int length, int field) {
-        return read(buffer, length, in -> seek(in, field) && in.readBool());
-    }
 }

@@ -4,12 +4,9 @@ import dev.akkad.tools.client.Connection;
 import dev.akkad.tools.client.Endpoint;
 import dev.akkad.tools.client.Loops;
 import io.netty.channel.EventLoop;
-import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLEngine;
-import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,8 +15,6 @@ import org.jspecify.annotations.Nullable;
  * @param tls null for plain text
  */
 public record Target(Endpoint endpoint, @Nullable SSLContext tls) {
-    private static final int CONNECT_MILLIS_MAX = 5_000;
-
     /** Parses a comma-separated list of plain-text endpoints. */
     static List<Target> parseAll(String text) {
         return Endpoint.parseAll(text).stream()
@@ -28,16 +23,7 @@ public record Target(Endpoint endpoint, @Nullable SSLContext tls) {
     }
 
     CompletableFuture<Connection> connect(Loops loops, EventLoop loop) {
-        if (tls == null) {
-            return loops.connect(endpoint, loop);
-        }
-        SSLEngine engine = tls.createSSLEngine(endpoint.host(), endpoint.port());
-        engine.setUseClientMode(true);
-        SSLParameters parameters = engine.getSSLParameters();
-        parameters.setApplicationProtocols(new String[] {"h2"});
-        engine.setSSLParameters(parameters);
-        InetSocketAddress address = new InetSocketAddress(endpoint.host(), endpoint.port());
-        return loops.connect(address, toString(), engine, CONNECT_MILLIS_MAX, loop);
+        return loops.connect(endpoint, tls, loop);
     }
 
     @Override

@@ -1,13 +1,15 @@
 package dev.akkad.bench;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedInputStream;
 import dev.akkad.machine.wire.pb.etcdserverpb.PutRequest;
 import dev.akkad.machine.wire.pb.etcdserverpb.WatchCreateRequest;
-import dev.akkad.machine.wire.pb.etcdserverpb.WatchRequest;
 import dev.akkad.tools.client.Connection;
 import dev.akkad.tools.load.Lane;
 import dev.akkad.tools.load.LoadClient;
+import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -17,11 +19,13 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class WatchLoad implements Workload {
     private static final long TIMEOUT_SECONDS = 30;
+    private static final int EVENT_KV = 2;
+    private static final int KV_VALUE = 5;
 
     private final KeySpace space;
     private final int watchers;
     private final Template put;
-    private final byte[] create;
+    private final WatchCreateRequest create;
     private final List<WatchClient> clients = new ArrayList<>();
 
     /** @param prefix whether to watch the whole key space instead of its first key */
@@ -41,7 +45,7 @@ public final class WatchLoad implements Workload {
         create = create(space, prefix);
     }
 
-    private static byte[] create(KeySpace space, boolean prefix) {
+    private static WatchCreateRequest create(KeySpace space, boolean prefix) {
         WatchCreateRequest.Builder watch = WatchCreateRequest.newBuilder();
         ByteString all = Template.prefix(space.keyLength());
         if (prefix) {
@@ -49,7 +53,7 @@ public final class WatchLoad implements Workload {
         } else {
             watch.setKey(Template.key(space.keyLength(), 0));
         }
-        return WatchRequest.newBuilder().setCreateRequest(watch).build().toByteArray();
+        return watch.build();
     }
 
     @Override
@@ -72,11 +76,31 @@ public final class WatchLoad implements Workload {
         List<CompletableFuture<Void>> ready = new ArrayList<>();
         for (int i = 0; i < streams; i++) {
             int share = watchers / streams + (i < watchers % streams ? 1 : 0);
-            WatchStream stream = new WatchStream(create, share, lanes.get(0), clients);
-            ready.add(stream.begin(connections.get(i)));
+            WatchStream stream = new WatchStream(connections.get(i), List.of(), lanes.get(0), this::passEvent);
+            ready.add(stream.begin(Collections.nCopies(share, create)));
         }
         for (CompletableFuture<Void> one : ready) {
             Futures.await(one, TIMEOUT_SECONDS, "create the watchers");
+        }
+    }
+
+    private void passEvent(CodedInputStream event, long nowNanos) throws IOException {
+        if (Responses.seek(event, EVENT_KV)) {
+            int eventLimit = event.pushLimit(event.readRawVarint32());
+            passStamp(event, nowNanos);
+            event.popLimit(eventLimit);
+        }
+    }
+
+    /** Tells the client whose put caused the event. Another program wrote the values without a valid stamp. */
+    private void passStamp(CodedInputStream keyValue, long nowNanos) throws IOException {
+        if (!Responses.seek(keyValue, KV_VALUE) || keyValue.readRawVarint32() < Template.STAMP_BYTES) {
+            return;
+        }
+        // A stamp is big-endian.
+        int number = Integer.reverseBytes(keyValue.readRawLittleEndian32());
+        if (number >= 0 && number < clients.size()) {
+            clients.get(number).event(Long.reverseBytes(keyValue.readRawLittleEndian64()), nowNanos);
         }
     }
 

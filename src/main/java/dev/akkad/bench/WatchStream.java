@@ -3,8 +3,11 @@ package dev.akkad.bench;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.WireFormat;
 import dev.akkad.machine.wire.GrpcCode;
+import dev.akkad.machine.wire.pb.etcdserverpb.WatchCreateRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.WatchProgressRequest;
+import dev.akkad.machine.wire.pb.etcdserverpb.WatchRequest;
 import dev.akkad.tools.client.Connection;
-import dev.akkad.tools.client.Exchange;
+import dev.akkad.tools.client.QueuedExchange;
 import dev.akkad.tools.client.Rpcs.WatchCalls;
 import dev.akkad.tools.load.Lane;
 import io.netty.buffer.ByteBuf;
@@ -12,58 +15,52 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** One stream with several identical watchers. Passes each event to the client whose put caused it. */
-final class WatchStream extends Exchange {
+/** One stream with several watches. Unlike a client's, it is not resumed: a watch that ends is an error of the load. */
+final class WatchStream extends QueuedExchange {
     private static final int RESPONSE_CREATED = 3;
     private static final int RESPONSE_CANCELED = 4;
     private static final int RESPONSE_EVENTS = 11;
-    private static final int EVENT_KV = 2;
-    private static final int KV_VALUE = 5;
+    private static final byte[] PROGRESS = WatchRequest.newBuilder()
+            .setProgressRequest(WatchProgressRequest.getDefaultInstance())
+            .build()
+            .toByteArray();
 
-    private final byte[] create;
-    private final int watchers;
-    private final Lane lane;
-    private final List<WatchClient> clients;
-    private final CompletableFuture<Void> ready = new CompletableFuture<>();
-    private int created;
-
-    /** @param clients by the number in their stamps */
-    WatchStream(byte[] create, int watchers, Lane lane, List<WatchClient> clients) {
-        this.create = create;
-        this.watchers = watchers;
-        this.lane = lane;
-        this.clients = clients;
+    interface EventReader {
+        /** Reads as much of one event as it needs. */
+        void read(CodedInputStream event, long nowNanos) throws IOException;
     }
 
-    /** Completes when all watchers are created. */
-    CompletableFuture<Void> begin(Connection connection) {
-        connection.loop().execute(() -> {
-            connection.open(this);
-            for (int i = 1; i < watchers; i++) {
-                connection.send(this);
-            }
+    private final Lane lane;
+    private final EventReader events;
+    private final CompletableFuture<Void> ready = new CompletableFuture<>();
+    private int uncreated;
+    private boolean isOver;
+
+    WatchStream(Connection connection, List<String> metadata, Lane lane, EventReader events) {
+        super(connection, WatchCalls.WATCH.path(), false, metadata);
+        this.lane = lane;
+        this.events = events;
+    }
+
+    /** Completes when all watches are created. Any thread may call it. */
+    CompletableFuture<Void> begin(List<WatchCreateRequest> watches) {
+        connection().loop().execute(() -> {
+            uncreated = watches.size();
+            open(create(watches.getFirst()));
+            watches.stream().skip(1).forEach(watch -> send(create(watch)));
         });
         return ready;
     }
 
-    @Override
-    protected String path() {
-        return WatchCalls.WATCH.path();
+    private static byte[] create(WatchCreateRequest watch) {
+        return WatchRequest.newBuilder().setCreateRequest(watch).build().toByteArray();
     }
 
-    @Override
-    protected boolean unary() {
-        return false;
-    }
-
-    @Override
-    protected int requestLength() {
-        return create.length;
-    }
-
-    @Override
-    protected void writeRequest(ByteBuf out) {
-        out.writeBytes(create);
+    /** Nothing waits for the answer: etcd gives none while a watcher is behind. */
+    void askForProgress() {
+        if (!isOver && !isWaiting()) {
+            send(PROGRESS);
+        }
     }
 
     @Override
@@ -82,8 +79,8 @@ final class WatchStream extends Exchange {
     private void readField(CodedInputStream in, int tag, long nowNanos) throws IOException {
         switch (WireFormat.getTagFieldNumber(tag)) {
             case RESPONSE_CREATED -> {
-                if (in.readBool() && ++created == watchers) {
-                    ready.complete(null);
+                if (in.readBool()) {
+                    created(in);
                 }
             }
             case RESPONSE_CANCELED -> {
@@ -91,36 +88,30 @@ final class WatchStream extends Exchange {
                     lost(GrpcCode.CANCELLED, "a watch was canceled");
                 }
             }
-            case RESPONSE_EVENTS -> passEvent(in, nowNanos);
+            case RESPONSE_EVENTS -> readEvent(in, nowNanos);
             default -> in.skipField(tag);
         }
     }
 
-    private void passEvent(CodedInputStream in, long nowNanos) throws IOException {
-        int responseLimit = in.pushLimit(in.readRawVarint32());
-        if (Responses.seek(in, EVENT_KV)) {
-            int eventLimit = in.pushLimit(in.readRawVarint32());
-            passStamp(in, nowNanos);
-            in.popLimit(eventLimit);
+    /** A watch that the server refuses is created and canceled in one response, which has no events. */
+    private void created(CodedInputStream rest) throws IOException {
+        if (Responses.seek(rest, RESPONSE_CANCELED) && rest.readBool()) {
+            lost(GrpcCode.CANCELLED, "a watch was canceled");
+        } else if (--uncreated == 0) {
+            ready.complete(null);
         }
+    }
+
+    private void readEvent(CodedInputStream in, long nowNanos) throws IOException {
+        int responseLimit = in.pushLimit(in.readRawVarint32());
+        events.read(in, nowNanos);
         in.skipRawBytes(in.getBytesUntilLimit());
         in.popLimit(responseLimit);
     }
 
-    /** Ignores values without a valid stamp: another program wrote them. */
-    private void passStamp(CodedInputStream keyValue, long nowNanos) throws IOException {
-        if (!Responses.seek(keyValue, KV_VALUE) || keyValue.readRawVarint32() < Template.STAMP_BYTES) {
-            return;
-        }
-        // A stamp is big-endian.
-        int number = Integer.reverseBytes(keyValue.readRawLittleEndian32());
-        if (number >= 0 && number < clients.size()) {
-            clients.get(number).event(Long.reverseBytes(keyValue.readRawLittleEndian64()), nowNanos);
-        }
-    }
-
     @Override
     protected void ended(GrpcCode status, String text) {
+        isOver = true;
         lost(status, text.isEmpty() ? "a watch stream has ended" : text);
     }
 

@@ -11,11 +11,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A gRPC call with protobuf messages, unary or streaming. */
-final class Call<A extends MessageLite> extends Exchange {
-
+final class Call<A extends MessageLite> extends QueuedExchange {
     private final Rpc<A> rpc;
-    private final boolean unary;
-    private final List<String> metadata;
     private final Consumer<A> responses;
     private final Consumer<@Nullable RpcException> ended;
     /** Responses handed to the callback executor and not yet processed. */
@@ -25,20 +22,17 @@ final class Call<A extends MessageLite> extends Exchange {
     private Runnable caughtUp = () -> {};
 
     private boolean isOver;
-    private byte[] request;
     private @Nullable String parseError;
 
     Call(
+            Connection connection,
             Rpc<A> rpc,
-            byte[] request,
             boolean unary,
             List<String> metadata,
             Consumer<A> responses,
             Consumer<@Nullable RpcException> ended) {
+        super(connection, rpc.path(), unary, metadata);
         this.rpc = rpc;
-        this.request = request;
-        this.unary = unary;
-        this.metadata = metadata;
         this.responses = responses;
         this.ended = ended;
     }
@@ -49,39 +43,9 @@ final class Call<A extends MessageLite> extends Exchange {
         caughtUp = whenCaughtUp;
     }
 
-    /** Sets the message for the next {@link Connection#send}. */
-    void request(byte[] next) {
-        request = next;
-    }
-
-    @Override
-    protected String path() {
-        return rpc.path();
-    }
-
-    @Override
-    protected List<String> metadata() {
-        return metadata;
-    }
-
     @Override
     protected int responseBytesMax() {
         return rpc.responseBytesMax();
-    }
-
-    @Override
-    protected boolean unary() {
-        return unary;
-    }
-
-    @Override
-    protected int requestLength() {
-        return request.length;
-    }
-
-    @Override
-    protected void writeRequest(ByteBuf out) {
-        out.writeBytes(request);
     }
 
     @Override
@@ -104,7 +68,6 @@ final class Call<A extends MessageLite> extends Exchange {
 
     @Override
     protected void ended(GrpcCode status, String text) {
-
         if (parseError != null) {
             end(new RpcException(GrpcCode.INTERNAL, parseError, ""));
         } else {

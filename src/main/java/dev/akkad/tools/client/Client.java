@@ -212,22 +212,22 @@ public final class Client implements AutoCloseable {
         List<String> all = new ArrayList<>(metadata);
         all.addAll(tokenMetadata());
         Call<A> call = new Call<>(
+                connection,
                 rpc,
-                first.toByteArray(),
                 unary,
                 all,
                 responses,
                 failure -> end.accept(failure == null ? null : failure.from(settings.cluster())));
         call.runCallbacksOn(callbacks, () -> later(connection, () -> connection.caughtUp(call)));
-        connection.loop().execute(() -> connection.open(call));
+        byte[] request = first.toByteArray();
+        connection.loop().execute(() -> call.open(request));
         return new Stream() {
             @Override
             public void send(MessageLite message) {
                 byte[] bytes = message.toByteArray();
                 later(connection, () -> {
                     if (!call.isOver()) {
-                        call.request(bytes);
-                        connection.send(call);
+                        call.send(bytes);
                     }
                 });
             }
@@ -311,7 +311,7 @@ public final class Client implements AutoCloseable {
         List<A> answer = new ArrayList<>(1);
         boolean isAuthenticate = rpc.path().equals(AuthCalls.AUTHENTICATE.path());
         Call<A> call =
-                new Call<>(rpc, request, true, isAuthenticate ? List.of() : tokenMetadata(), answer::add, failure -> {
+                new Call<>(connection, rpc, true, isAuthenticate ? List.of() : tokenMetadata(), answer::add, failure -> {
                     if (failure != null) {
                         answered.completeExceptionally(failure);
                     } else if (answer.isEmpty()) {
@@ -320,7 +320,7 @@ public final class Client implements AutoCloseable {
                         answered.complete(answer.get(0));
                     }
                 });
-        connection.loop().execute(() -> connection.open(call));
+        connection.loop().execute(() -> call.open(request));
         try {
             return answered.get(deadline.atMost(Long.MAX_VALUE), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {

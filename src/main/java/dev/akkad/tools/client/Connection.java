@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One HTTP/2 client connection for gRPC calls. All methods run on {@link #loop()}.
  *
- * <p>Written by hand because a gRPC library would slow akkadctl's start and cost the benchmark processor time per call.
+ * <p>With grpc-java, the load of the benchmark would take the servers' processors; see docs/internals/libraries.md.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // A failed write closes the connection.
 public final class Connection implements ChannelInboundHandler {
@@ -115,7 +115,7 @@ public final class Connection implements ChannelInboundHandler {
 
     /** Resets the stream; the exchange gets no further callbacks. */
     public void cancel(Exchange exchange) {
-        waiting.remove(exchange);
+        stopWaiting(exchange);
         int id = exchange.streamId;
         if (id == 0 || streams.remove(id) == null) {
             return;
@@ -410,7 +410,7 @@ public final class Connection implements ChannelInboundHandler {
         dropOutput();
         ready.completeExceptionally(new ConnectException(closeReason));
         List<Exchange> orphans = new ArrayList<>(streams.values());
-        waiting.stream().filter(exchange -> exchange.streamId == 0).forEach(orphans::add);
+        waiting.stream().filter(exchange -> exchange.streamId == 0).distinct().forEach(orphans::add);
         streams.clear();
         waiting.clear();
         partlySent.clear();
@@ -444,7 +444,7 @@ public final class Connection implements ChannelInboundHandler {
     void streamEnded(int streamId, GrpcCode status, String text) {
         Exchange exchange = streams.remove(streamId);
         if (exchange != null) {
-            waiting.remove(exchange);
+            stopWaiting(exchange);
             end(exchange, status, text);
             closeIfDrained();
         }
@@ -453,11 +453,16 @@ public final class Connection implements ChannelInboundHandler {
     void streamRefused(int streamId, String text) {
         Exchange exchange = streams.remove(streamId);
         if (exchange != null) {
-            waiting.remove(exchange);
+            stopWaiting(exchange);
             forget(exchange);
             exchange.refused(text);
             closeIfDrained();
         }
+    }
+
+    /** A stream waits once for each of its messages, and one that stayed would open a new stream. */
+    private void stopWaiting(Exchange exchange) {
+        waiting.removeIf(exchange::equals);
     }
 
     private void closeIfDrained() {
@@ -540,7 +545,7 @@ public final class Connection implements ChannelInboundHandler {
         closeReason = "the server closed the connection: error " + errorCode + (text.isEmpty() ? "" : ", " + text);
         isDraining = true;
         List<Exchange> unsent =
-                waiting.stream().filter(exchange -> exchange.streamId == 0).toList();
+                waiting.stream().filter(exchange -> exchange.streamId == 0).distinct().toList();
         waiting.removeAll(unsent);
         unsent.forEach(exchange -> exchange.refused(closeReason));
         List.copyOf(streams.keySet()).stream()

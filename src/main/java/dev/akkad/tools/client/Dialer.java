@@ -12,7 +12,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLEngine;
-import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps one connection to the first endpoint that responds, and records why the others failed. */
@@ -141,13 +140,7 @@ final class Dialer {
         if (settings.tls() == null) {
             throw new IllegalStateException("no TLS for " + address.text());
         }
-        SSLEngine engine = settings.tls().current().createSSLEngine(address.host(), address.port());
-        engine.setUseClientMode(true);
-        SSLParameters parameters = engine.getSSLParameters();
-        parameters.setApplicationProtocols(new String[] {"h2"});
-
-        engine.setSSLParameters(parameters);
-        return engine;
+        return Loops.engine(settings.tls().current(), address.host(), address.port());
     }
 
     /** Makes the endpoint that {@code other} uses the first to be dialed. */

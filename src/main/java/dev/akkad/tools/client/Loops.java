@@ -22,7 +22,9 @@ import java.net.SocketAddress;
 import java.net.UnixDomainSocketAddress;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
 /** The event loops of a client; opens its connections. */
@@ -52,18 +54,26 @@ public final class Loops implements AutoCloseable {
         return group.next();
     }
 
-    /** Completes when the server has sent its SETTINGS, or fails with the reason. */
-    public CompletableFuture<Connection> connect(Endpoint endpoint, EventLoop loop) {
+    /**
+     * Completes when the server has sent its SETTINGS, or fails with the reason.
+     *
+     * @param tls null for plain text
+     */
+    public CompletableFuture<Connection> connect(Endpoint endpoint, @Nullable SSLContext tls, EventLoop loop) {
         InetSocketAddress address = new InetSocketAddress(endpoint.host(), endpoint.port());
-        return connect(address, endpoint.toString(), null, CONNECT_MILLIS_MAX, loop);
-    }
-
-    /** Connects to any address, over TLS if {@code tls} is given. */
-    public CompletableFuture<Connection> connect(
-            SocketAddress address, String authority, @Nullable SSLEngine tls, int millisMax, EventLoop loop) {
-        Connection connection = dial(address, authority, tls, millisMax, loop);
+        SSLEngine engine = tls == null ? null : engine(tls, endpoint.host(), endpoint.port());
+        Connection connection = dial(address, endpoint.toString(), engine, CONNECT_MILLIS_MAX, loop);
         loop.execute(connection::insist);
         return connection.ready();
+    }
+
+    static SSLEngine engine(SSLContext tls, String host, int port) {
+        SSLEngine engine = tls.createSSLEngine(host, port);
+        engine.setUseClientMode(true);
+        SSLParameters parameters = engine.getSSLParameters();
+        parameters.setApplicationProtocols(new String[] {"h2"});
+        engine.setSSLParameters(parameters);
+        return engine;
     }
 
     /** A member that cannot serve yet leaves the connection waiting, unless it insists. */

@@ -14,14 +14,15 @@ public final class OneCall {
             Connection connection, Rpc<A> rpc, MessageLite request) {
         CompletableFuture<A> result = new CompletableFuture<>();
         List<A> responses = new ArrayList<>();
-        Call<A> call = new Call<>(rpc, request.toByteArray(), true, List.of(), responses::add, failure -> {
+        Call<A> call = new Call<>(connection, rpc, true, List.of(), responses::add, failure -> {
             if (failure == null && !responses.isEmpty()) {
                 result.complete(responses.get(0));
             } else {
                 result.completeExceptionally(failure == null ? RpcException.lost() : failure);
             }
         });
-        connection.loop().execute(() -> connection.open(call));
+        byte[] bytes = request.toByteArray();
+        connection.loop().execute(() -> call.open(bytes));
         return result;
     }
 }

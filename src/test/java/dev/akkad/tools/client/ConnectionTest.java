@@ -291,6 +291,52 @@ class ConnectionTest {
         assertThat(dataBytes(sent())).isEqualTo(Frame.DEFAULT_WINDOW_BYTES);
     }
 
+    /** Opens a stream whose first request has used up the window, so that two more wait. */
+    private void streamWithWaitingRequests(List<GrpcCode> ends) {
+        QueuedExchange stream = new QueuedExchange(connection, "/a.B/C", false, List.of()) {
+            @Override
+            protected void message(ByteBuf buffer, int length) {}
+
+            @Override
+            protected void ended(GrpcCode status, String text) {
+                ends.add(status);
+            }
+        };
+        stream.open(new byte[Frame.DEFAULT_WINDOW_BYTES - 5]);
+        stream.send("second".getBytes(UTF_8));
+        stream.send("third".getBytes(UTF_8));
+        channel.runPendingTasks();
+        assertThat(dataBytes(sent())).isEqualTo(Frame.DEFAULT_WINDOW_BYTES);
+    }
+
+    private void grant(int streamId) {
+        receive(frame(Frame.WINDOW_UPDATE, 0, streamId, Unpooled.buffer().writeInt(100)));
+    }
+
+    @Test
+    void requestsOfAStreamThatWaitAreAllSentInOrder() {
+        streamWithWaitingRequests(new ArrayList<>());
+
+        grant(0);
+        grant(1);
+
+        assertThat(sent())
+                .extracting(frame -> new String(frame.payload(), UTF_8).substring(5))
+                .containsExactly("second", "third");
+    }
+
+    @Test
+    void requestsThatStillWaitWhenTheirStreamEndsOpenNoOther() {
+        List<GrpcCode> ends = new ArrayList<>();
+        streamWithWaitingRequests(ends);
+
+        receive(trailers(1, "14", "no leader"));
+        grant(0);
+
+        assertThat(sent()).isEmpty();
+        assertThat(ends).containsExactly(GrpcCode.UNAVAILABLE);
+    }
+
     private static int dataBytes(List<Sent> frames) {
         return frames.stream()
                 .filter(frame -> frame.type() == Frame.DATA)
