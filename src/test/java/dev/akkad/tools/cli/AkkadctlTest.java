@@ -15,7 +15,6 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import javax.net.ServerSocketFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,7 +37,7 @@ final class AkkadctlTest {
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(output, true, UTF_8);
         Io io = new Io(new ByteArrayInputStream("\u00ff\n\u00ff\n".getBytes(ISO_8859_1)), out, out, false);
-        try (TrainingServer server = TrainingServer.start(ServerSocketFactory.getDefault())) {
+        try (TrainingServer server = new TrainingServer(null)) {
             String endpoint = "127.0.0.1:" + server.port();
             String typed = Typed.ofLatin1(line.replace("SERVER", endpoint) + " --endpoints=" + endpoint);
 

@@ -22,7 +22,6 @@ import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import javax.net.ServerSocketFactory;
 
 /**
  * Runs the most common commands against {@link TrainingServer}. The launcher records the loaded classes in a class-data
@@ -52,7 +51,7 @@ public final class Training {
         // What only Akkadctl.main does.
         Preload.forCalls();
         var unused = List.of(Runner.standardIo(), Typed.arguments(arguments), Typed.environment());
-        try (TrainingServer server = TrainingServer.start(ServerSocketFactory.getDefault())) {
+        try (TrainingServer server = new TrainingServer(null)) {
             for (List<String> line : LINES) {
                 run(line, "127.0.0.1:" + server.port());
             }
@@ -67,8 +66,7 @@ public final class Training {
         Path directory = Files.createTempDirectory(Path.of("."), "training");
         TlsFiles files = SelfSigned.files(directory, List.of("127.0.0.1"), Instant.now(), 1, new SecureRandom());
         Path certificate = files.certificate();
-        try (TrainingServer server = TrainingServer.start(
-                ClientTls.context(certificate, certificate, files.key(), false).getServerSocketFactory())) {
+        try (TrainingServer server = new TrainingServer(ClientTls.context(certificate, certificate, files.key(), false))) {
             run(
                     List.of("get", "a", "--cacert=" + certificate, "--cert=" + certificate, "--key=" + files.key()),
                     "https://127.0.0.1:" + server.port());

@@ -1,13 +1,21 @@
 package dev.akkad.tools.training.member;
 
 import dev.akkad.server.flags.EtcdUrl;
+import dev.akkad.tools.client.Loops;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import javax.net.SocketFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import org.jspecify.annotations.Nullable;
 
-/** The workload of a training run, which puts the classes of common requests into the class-data archive. */
+/**
+ * The workload of a training run, which puts the classes of common requests into the class-data archive. Without a
+ * context for TLS, it uses plain text.
+ */
 final class TrainingLoad {
     private static final String OBJECTS = "/registry/pods/";
     private static final String OBJECT = "o".repeat(1_000);
@@ -22,14 +30,15 @@ final class TrainingLoad {
     private TrainingLoad() {}
 
     /** Asks a new cluster for one of everything. */
-    static void everyKind(SocketFactory sockets, EtcdUrl url) throws IOException {
+    static void everyKind(@Nullable SSLContext tls, EtcdUrl url) throws IOException {
         for (String path : List.of("/version", "/health", "/livez", "/readyz", "/metrics")) {
-            http(sockets, url, "GET " + path, "");
+            http(tls, url, "GET " + path, "");
         }
-        try (TrainingConnection connection = new TrainingConnection(sockets, url)) {
+        try (Loops loops = new Loops(1);
+                TrainingConnection connection = new TrainingConnection(loops, tls, url)) {
             connection.call(TrainingCall.put(OBJECTS + "first", "bar"));
             // From a past revision, so that the watcher has to catch up.
-            int watch = connection.open(TrainingCall.watch(OBJECTS, 1));
+            TrainingConnection.Stream watch = connection.open(TrainingCall.watch(OBJECTS, 1));
             connection.call(TrainingCall.grant(LEASE, LEASE_SECONDS));
             connection.call(TrainingCall.create(OBJECTS + "leased", OBJECT, LEASE));
             connection.call(TrainingCall.onLease("LeaseKeepAlive", LEASE));
@@ -42,57 +51,71 @@ final class TrainingLoad {
             connection.call(TrainingCall.of("Cluster/MemberList", ""));
             connection.call(TrainingCall.of("Maintenance/Status", ""));
         }
-        gateway(sockets, url);
+        gateway(tls, url);
     }
 
     /** Repeats the frequent requests until their code is compiled, which the archive records; see {@code bin/akkad}. */
-    static void frequentKinds(SocketFactory sockets, EtcdUrl url) throws IOException {
-        try (TrainingConnection connection = new TrainingConnection(sockets, url)) {
-            int watch = connection.open(TrainingCall.watch(OBJECTS, 0));
+    static void frequentKinds(@Nullable SSLContext tls, EtcdUrl url) throws IOException {
+        try (Loops loops = new Loops(1);
+                TrainingConnection connection = new TrainingConnection(loops, tls, url)) {
+            TrainingConnection.Stream watch = connection.open(TrainingCall.watch(OBJECTS, 0));
             for (int round = 0; round < ROUNDS; round++) {
-                connection.add(watch, TrainingCall.watch("unused/" + round, 0));
+                watch.add(TrainingCall.watch("unused/" + round, 0));
                 liveOnce(connection, watch, OBJECTS + round, OBJECT);
-                http(sockets, url, "POST /v3/kv/put", "{\"key\":\"a2V5\",\"value\":\"dg==\"}");
+                http(tls, url, "POST /v3/kv/put", "{\"key\":\"a2V5\",\"value\":\"dg==\"}");
             }
         }
     }
 
     /** The calls of Patroni and APISIX. Keys and values are in Base64. */
-    private static void gateway(SocketFactory sockets, EtcdUrl url) throws IOException {
+    private static void gateway(@Nullable SSLContext tls, EtcdUrl url) throws IOException {
         String key = "\"key\":\"a2V5\"";
         String put = "{" + key + ",\"value\":\"dg==\",\"lease\":2}";
         String compare = "{" + key + ",\"target\":\"VALUE\",\"value\":\"dg==\"}";
-        http(sockets, url, "POST /v3/cluster/member/list", "{}");
-        http(sockets, url, "POST /v3/lease/grant", "{\"ID\":2,\"TTL\":" + LEASE_SECONDS + "}");
-        http(sockets, url, "POST /v3/lease/keepalive", "{\"ID\":2}");
-        http(sockets, url, "POST /v3/kv/put", put);
+        http(tls, url, "POST /v3/cluster/member/list", "{}");
+        http(tls, url, "POST /v3/lease/grant", "{\"ID\":2,\"TTL\":" + LEASE_SECONDS + "}");
+        http(tls, url, "POST /v3/lease/keepalive", "{\"ID\":2}");
+        http(tls, url, "POST /v3/kv/put", put);
         http(
-                sockets,
+                tls,
                 url,
                 "POST /v3/kv/txn",
                 "{\"compare\":[" + compare + "],\"success\":[{\"request_put\":" + put + "}]}");
-        http(sockets, url, "POST /v3/kv/range", "{" + key + "}");
-        http(sockets, url, "POST /v3/kv/deleterange", "{" + key + "}");
+        http(tls, url, "POST /v3/kv/range", "{" + key + "}");
+        http(tls, url, "POST /v3/kv/deleterange", "{" + key + "}");
     }
 
     /** The life of an object of Kubernetes, and a plain put. */
-    private static void liveOnce(TrainingConnection connection, int watch, String key, String value)
+    private static void liveOnce(TrainingConnection connection, TrainingConnection.Stream watch, String key, String value)
             throws IOException {
         connection.call(TrainingCall.create(key, OBJECT, 0));
         connection.call(TrainingCall.get(key));
         connection.call(TrainingCall.update(key, value));
-        connection.add(watch, TrainingCall.progress());
+        watch.add(TrainingCall.progress());
         connection.call(TrainingCall.list(OBJECTS));
         connection.call(TrainingCall.delete(key));
         connection.call(TrainingCall.put("key", "value"));
     }
 
-    private static void http(SocketFactory sockets, EtcdUrl url, String line, String body) throws IOException {
-        try (Socket socket = TrainingConnection.connect(sockets, url, "http/1.1")) {
+    private static void http(@Nullable SSLContext tls, EtcdUrl url, String line, String body) throws IOException {
+        try (Socket socket = connect(tls, url)) {
             String request = line + " HTTP/1.1\r\nHost: " + url.address() + "\r\nContent-Length: " + body.length()
                     + "\r\nConnection: close\r\n\r\n" + body;
             socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
             socket.getInputStream().readAllBytes();
         }
+    }
+
+    private static Socket connect(@Nullable SSLContext tls, EtcdUrl url) throws IOException {
+        SocketFactory sockets = tls == null ? SocketFactory.getDefault() : tls.getSocketFactory();
+        Socket socket = sockets.createSocket(url.host(), url.port());
+        socket.setSoTimeout(TrainingConnection.TIMEOUT_MILLIS);
+        socket.setTcpNoDelay(true);
+        if (socket instanceof SSLSocket secure) {
+            SSLParameters parameters = secure.getSSLParameters();
+            parameters.setApplicationProtocols(new String[] {"http/1.1"});
+            secure.setSSLParameters(parameters);
+        }
+        return socket;
     }
 }

@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
-import javax.net.SocketFactory;
+import javax.net.ssl.SSLContext;
 
 /** Takes a new cluster through what members do, for the class-data archive: requests, TLS, gossip and a restart. */
 public final class TrainingRun {
@@ -66,12 +66,12 @@ public final class TrainingRun {
                     pairWithTls(rsa, ec, directory, url(all.get(all.size() - 1)).port() + LocalOptions.PORTS_APART);
             List<RunningMember> secure = start(pair);
             awaitReady(members);
-            TrainingLoad.everyKind(SocketFactory.getDefault(), url(all.get(0)));
+            TrainingLoad.everyKind(null, url(all.get(0)));
             awaitReady(secure);
-            TrainingLoad.everyKind(sockets(rsa), url(pair.get(0)));
-            TrainingLoad.everyKind(sockets(ec), url(pair.get(1)));
-            TrainingLoad.frequentKinds(SocketFactory.getDefault(), url(all.get(0)));
-            TrainingLoad.frequentKinds(sockets(ec), url(pair.get(1)));
+            TrainingLoad.everyKind(tls(rsa), url(pair.get(0)));
+            TrainingLoad.everyKind(tls(ec), url(pair.get(1)));
+            TrainingLoad.frequentKinds(null, url(all.get(0)));
+            TrainingLoad.frequentKinds(tls(ec), url(pair.get(1)));
             awaitAkkaCluster(members);
             awaitAkkaCluster(secure);
             members.get(0).stop();
@@ -119,9 +119,8 @@ public final class TrainingRun {
                 side + "client-cert-auth");
     }
 
-    private static SocketFactory sockets(TlsFiles files) throws TlsException {
-        return ClientTls.context(files.certificate(), files.certificate(), files.key(), false)
-                .getSocketFactory();
+    private static SSLContext tls(TlsFiles files) throws TlsException {
+        return ClientTls.context(files.certificate(), files.certificate(), files.key(), false);
     }
 
     /** Asks every member in each round, because asking starts its node. */

@@ -12,7 +12,6 @@ import java.io.InputStream;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
-import javax.net.SocketFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,8 +27,8 @@ class TrainingLoadTest {
         try {
             member.ready().toCompletableFuture().get();
 
-            TrainingLoad.everyKind(SocketFactory.getDefault(), url);
-            TrainingLoad.frequentKinds(SocketFactory.getDefault(), url);
+            TrainingLoad.everyKind(null, url);
+            TrainingLoad.frequentKinds(null, url);
 
             try (InputStream page = URI.create(url.text() + "/metrics").toURL().openStream()) {
                 List<String> metrics =
