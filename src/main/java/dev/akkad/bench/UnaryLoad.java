@@ -141,7 +141,8 @@ public final class UnaryLoad implements Workload {
 
         @Override
         public void write(ByteBuf out) {
-            long key = sequence == null ? lane.random().nextInt(space.keys()) : sequence.getAndIncrement() % space.keys();
+            long key =
+                    sequence == null ? lane.random().nextInt(space.keys()) : sequence.getAndIncrement() % space.keys();
             own.key(key).write(out, values, values.offset(lane.random()));
         }
 

@@ -310,8 +310,8 @@ public final class Client implements AutoCloseable {
         CompletableFuture<A> answered = new CompletableFuture<>();
         List<A> answer = new ArrayList<>(1);
         boolean isAuthenticate = rpc.path().equals(AuthCalls.AUTHENTICATE.path());
-        Call<A> call =
-                new Call<>(connection, rpc, true, isAuthenticate ? List.of() : tokenMetadata(), answer::add, failure -> {
+        Call<A> call = new Call<>(
+                connection, rpc, true, isAuthenticate ? List.of() : tokenMetadata(), answer::add, failure -> {
                     if (failure != null) {
                         answered.completeExceptionally(failure);
                     } else if (answer.isEmpty()) {

@@ -544,8 +544,10 @@ public final class Connection implements ChannelInboundHandler {
     void goAway(int lastStreamId, int errorCode, String text) {
         closeReason = "the server closed the connection: error " + errorCode + (text.isEmpty() ? "" : ", " + text);
         isDraining = true;
-        List<Exchange> unsent =
-                waiting.stream().filter(exchange -> exchange.streamId == 0).distinct().toList();
+        List<Exchange> unsent = waiting.stream()
+                .filter(exchange -> exchange.streamId == 0)
+                .distinct()
+                .toList();
         waiting.removeAll(unsent);
         unsent.forEach(exchange -> exchange.refused(closeReason));
         List.copyOf(streams.keySet()).stream()

@@ -66,7 +66,8 @@ public final class Training {
         Path directory = Files.createTempDirectory(Path.of("."), "training");
         TlsFiles files = SelfSigned.files(directory, List.of("127.0.0.1"), Instant.now(), 1, new SecureRandom());
         Path certificate = files.certificate();
-        try (TrainingServer server = new TrainingServer(ClientTls.context(certificate, certificate, files.key(), false))) {
+        try (TrainingServer server =
+                new TrainingServer(ClientTls.context(certificate, certificate, files.key(), false))) {
             run(
                     List.of("get", "a", "--cacert=" + certificate, "--cert=" + certificate, "--key=" + files.key()),
                     "https://127.0.0.1:" + server.port());

@@ -86,7 +86,8 @@ final class TrainingLoad {
     }
 
     /** The life of an object of Kubernetes, and a plain put. */
-    private static void liveOnce(TrainingConnection connection, TrainingConnection.Stream watch, String key, String value)
+    private static void liveOnce(
+            TrainingConnection connection, TrainingConnection.Stream watch, String key, String value)
             throws IOException {
         connection.call(TrainingCall.create(key, OBJECT, 0));
         connection.call(TrainingCall.get(key));
