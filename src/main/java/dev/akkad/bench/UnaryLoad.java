@@ -8,6 +8,8 @@ import dev.akkad.machine.wire.pb.etcdserverpb.RequestOp;
 import dev.akkad.machine.wire.pb.etcdserverpb.TxnRequest;
 import dev.akkad.tools.client.Connection;
 import dev.akkad.tools.client.Rpcs.KvCalls;
+import dev.akkad.tools.load.Lane;
+import dev.akkad.tools.load.LoadClient;
 import io.netty.buffer.ByteBuf;
 import java.util.HashMap;
 import java.util.Map;
@@ -69,12 +71,6 @@ public final class UnaryLoad implements Workload {
         return PutRequest.newBuilder().setKey(key).setValue(value).build();
     }
 
-    /** The encoded put of the first key, for a load that repeats one request. */
-    public static byte[] onePut(KeySpace space, int valueLength) {
-        ByteString value = ByteString.copyFrom(Values.of(valueLength).pool(), 0, valueLength);
-        return put(Template.key(space.keyLength(), 0), value).toByteArray();
-    }
-
     /** @param limit keys wanted from the drawn key on; 0 for the drawn key alone */
     public static UnaryLoad range(KeySpace space, boolean serializable, int limit) {
         Template template = Template.of(space, 0, (key, value) -> {
@@ -121,7 +117,7 @@ public final class UnaryLoad implements Workload {
     }
 
     @Override
-    public Client client(int number, Connection connection, Lane lane) {
+    public LoadClient client(int number, Connection connection, Lane lane) {
         return new UnaryClient(connection, lane, requests.computeIfAbsent(lane, Requests::new));
     }
 
@@ -145,8 +141,9 @@ public final class UnaryLoad implements Workload {
 
         @Override
         public void write(ByteBuf out) {
-            long key = sequence == null ? lane.random.nextInt(space.keys()) : sequence.getAndIncrement() % space.keys();
-            own.key(key).write(out, values, values.offset(lane.random));
+            long key =
+                    sequence == null ? lane.random().nextInt(space.keys()) : sequence.getAndIncrement() % space.keys();
+            own.key(key).write(out, values, values.offset(lane.random()));
         }
 
         /** A range must find keys and a transaction must have succeeded: both are field 2. */
