@@ -1,7 +1,5 @@
 package dev.akkad.bench.compare.rows;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.akkad.base.net.http.SimpleServer;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -11,9 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /** As much of S3 as a witness needs, in memory and on loopback. Every answer is late, as from a distant region. */
@@ -26,10 +22,8 @@ final class SlowBucket implements AutoCloseable {
     SlowBucket(Duration delay) throws IOException {
         server = new SimpleServer("bucket", new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), request -> {
             Answer answer = answer(request);
-            CompletableFuture.delayedExecutor(delay.toMillis(), TimeUnit.MILLISECONDS)
-                    .execute(() -> {
-                        var unused = request.respond(answer.status(), "application/xml", answer.body());
-                    });
+            Thread.sleep(delay);
+            request.respond(answer.status(), "application/xml", answer.body());
         });
     }
 
@@ -46,9 +40,9 @@ final class SlowBucket implements AutoCloseable {
     }
 
     private Answer answer(SimpleServer.Request request) {
-        String key = request.head().path().replaceFirst("^/bucket/?", "");
-        if (request.head().is("PUT")) {
-            boolean isNew = objects.putIfAbsent(key, new String(request.body(), UTF_8)) == null;
+        String key = request.path().replaceFirst("^/bucket/?", "");
+        if (request.method().equals("PUT")) {
+            boolean isNew = objects.putIfAbsent(key, request.body()) == null;
             return new Answer(isNew ? HttpURLConnection.HTTP_OK : HttpURLConnection.HTTP_PRECON_FAILED, "");
         }
         String content = key.isEmpty() ? listing() : objects.get(key);
