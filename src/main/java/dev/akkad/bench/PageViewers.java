@@ -1,35 +1,29 @@
 package dev.akkad.bench;
 
-import dev.akkad.base.DaemonThreads;
+import dev.akkad.base.net.HttpCall;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 
 /** Viewers of a member's page, each reading its live stream as a browser does. */
 final class PageViewers implements AutoCloseable {
-    private final List<InputStream> streams = new ArrayList<>();
+    private static final Duration SILENCE_MAX = Duration.ofSeconds(60);
 
-    PageViewers(URI page, int count) throws BenchException, InterruptedException {
-        HttpClient http =
-                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-        HttpRequest now = HttpRequest.newBuilder(page.resolve("/api/now"))
-                .timeout(Duration.ofSeconds(10))
-                .build();
+    /** Virtual threads, because an interrupt closes the socket that one of them reads. */
+    private final ExecutorService readers = Executors.newVirtualThreadPerTaskExecutor();
+
+    PageViewers(URI page, int count) throws BenchException {
         try {
             for (int i = 0; i < count; i++) {
-                HttpResponse<InputStream> response = http.send(now, HttpResponse.BodyHandlers.ofInputStream());
-                streams.add(response.body());
-                if (response.statusCode() != 200) {
-                    throw new IOException("status " + response.statusCode());
+                HttpCall now = new HttpCall("GET", page.resolve("/api/now"), SILENCE_MAX);
+                if (!now.succeeded()) {
+                    throw new IOException("status " + now.status());
                 }
-                DaemonThreads.start("akkad-bench-viewer", () -> drain(response.body()));
+                readers.execute(() -> drain(now));
             }
         } catch (IOException e) {
             close();
@@ -37,8 +31,8 @@ final class PageViewers implements AutoCloseable {
         }
     }
 
-    private static void drain(InputStream stream) {
-        try {
+    private static void drain(HttpCall now) {
+        try (InputStream stream = now.stream()) {
             stream.transferTo(OutputStream.nullOutputStream());
         } catch (IOException closed) {
             // The round is over.
@@ -47,12 +41,6 @@ final class PageViewers implements AutoCloseable {
 
     @Override
     public void close() {
-        for (InputStream stream : streams) {
-            try {
-                stream.close();
-            } catch (IOException e) {
-                // It is gone either way.
-            }
-        }
+        readers.shutdownNow();
     }
 }

@@ -1,15 +1,12 @@
 package dev.akkad.tools.kubernetes;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import dev.akkad.base.net.HttpCall;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
-import java.net.Proxy;
+import java.net.HttpURLConnection;
 import java.net.URI;
 import java.time.Duration;
 import java.util.function.Supplier;
-import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLSocketFactory;
 
 /** Blocking calls to an API server, in JSON. Any thread may use it. An answer with an error is an exception. */
@@ -29,7 +26,7 @@ public final class ApiClient {
         }
 
         boolean isDenial() {
-            return status == HttpsURLConnection.HTTP_UNAUTHORIZED || status == HttpsURLConnection.HTTP_FORBIDDEN;
+            return status == HttpURLConnection.HTTP_UNAUTHORIZED || status == HttpURLConnection.HTTP_FORBIDDEN;
         }
 
         public int status() {
@@ -37,17 +34,19 @@ public final class ApiClient {
         }
     }
 
+    private static final String JSON = "application/json";
+
     private final String server;
     private final Supplier<SSLSocketFactory> sockets;
     private final Supplier<String> token;
-    private final int silenceMillisMax;
+    private final Duration silenceMax;
 
     /** @param sockets connections are reused only within one factory */
     public ApiClient(String server, Supplier<SSLSocketFactory> sockets, Supplier<String> token, Duration silenceMax) {
         this.server = server;
         this.sockets = sockets;
         this.token = token;
-        this.silenceMillisMax = (int) silenceMax.toMillis();
+        this.silenceMax = silenceMax;
     }
 
     public String server() {
@@ -55,12 +54,12 @@ public final class ApiClient {
     }
 
     public String get(String path) throws IOException {
-        return text(stream(path));
+        return accepted(request("GET", path), path).text().strip();
     }
 
     /** The answer as it arrives, for a watch. */
     public InputStream stream(String path) throws IOException {
-        return answer(request("GET", path));
+        return accepted(request("GET", path), path).stream();
     }
 
     public String create(String path, String json) throws IOException {
@@ -73,7 +72,7 @@ public final class ApiClient {
     }
 
     public String delete(String path) throws IOException {
-        return text(answer(request("DELETE", path)));
+        return accepted(request("DELETE", path), path).text().strip();
     }
 
     /** Refused as a conflict if another object has taken the name. */
@@ -85,40 +84,24 @@ public final class ApiClient {
     }
 
     private String send(String method, String path, String json) throws IOException {
-        HttpsURLConnection request = request(method, path);
-        request.setRequestProperty("Content-Type", "application/json");
-        request.setDoOutput(true);
-        try (OutputStream body = request.getOutputStream()) {
-            body.write(json.getBytes(UTF_8));
-        }
-        return text(answer(request));
+        return accepted(request(method, path).body(JSON, json), path).text().strip();
     }
 
-    private HttpsURLConnection request(String method, String path) throws IOException {
-        var request = (HttpsURLConnection) URI.create(server + path).toURL().openConnection(Proxy.NO_PROXY);
-        request.setRequestMethod(method);
-        request.setSSLSocketFactory(sockets.get());
-        request.setConnectTimeout(silenceMillisMax);
-        request.setReadTimeout(silenceMillisMax);
-        request.setRequestProperty("Authorization", "Bearer " + token.get());
-        request.setRequestProperty("Accept", "application/json");
-        return request;
+    private HttpCall request(String method, String path) throws IOException {
+        return new HttpCall(method, URI.create(server + path), silenceMax)
+                .sockets(sockets.get())
+                .header("Authorization", "Bearer " + token.get())
+                .header("Accept", JSON);
     }
 
-    private static InputStream answer(HttpsURLConnection request) throws IOException {
-        int status = request.getResponseCode();
-        if (status / 100 != 2) {
-            InputStream reason = request.getErrorStream();
-            throw new Refusal(
-                    status,
-                    request.getURL().getPath() + ": status " + status + (reason == null ? "" : ": " + text(reason)));
+    private HttpCall accepted(HttpCall call, String path) throws IOException {
+        if (call.succeeded()) {
+            return call;
         }
-        return request.getInputStream();
-    }
-
-    private static String text(InputStream answer) throws IOException {
-        try (answer) {
-            return new String(answer.readAllBytes(), UTF_8).strip();
-        }
+        String reason = call.text().strip();
+        throw new Refusal(
+                call.status(),
+                URI.create(server + path).getRawPath() + ": status " + call.status()
+                        + (reason.isEmpty() ? "" : ": " + reason));
     }
 }

@@ -1,12 +1,10 @@
 package dev.akkad.tools.kubernetes;
 
+import dev.akkad.base.net.HttpCall;
 import java.io.IOException;
-import java.io.InputStream;
 import java.math.BigDecimal;
-import java.net.Proxy;
 import java.net.URI;
-import java.net.URLConnection;
-import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -16,7 +14,7 @@ record Peers(String service) {
     static final int VOTERS_MAX = 5;
 
     private static final int PORT = 2381;
-    private static final int MILLIS_MAX = 3_000;
+    private static final Duration SILENCE_MAX = Duration.ofSeconds(3);
     private static final Pattern REVISION = Pattern.compile("(?m)^etcd_debugging_mvcc_current_revision (\\S+)$");
 
     /** The most that any of the other voters does. */
@@ -65,12 +63,9 @@ record Peers(String service) {
     /** Empty after any failure. */
     static Optional<String> get(String url) {
         try {
-            URLConnection request = URI.create(url).toURL().openConnection(Proxy.NO_PROXY);
-            request.setConnectTimeout(MILLIS_MAX);
-            request.setReadTimeout(MILLIS_MAX);
-            try (InputStream body = request.getInputStream()) {
-                return Optional.of(new String(body.readAllBytes(), StandardCharsets.UTF_8));
-            }
+            HttpCall call = new HttpCall("GET", URI.create(url), SILENCE_MAX);
+            String page = call.text();
+            return call.succeeded() ? Optional.of(page) : Optional.empty();
         } catch (IOException e) {
             return Optional.empty();
         }

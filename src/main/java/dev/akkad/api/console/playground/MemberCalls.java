@@ -5,12 +5,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.akkad.api.console.Exchange;
+import dev.akkad.base.net.HttpCall;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -21,23 +19,22 @@ final class MemberCalls {
 
     static final Duration CALL_TIMEOUT = Duration.ofSeconds(8);
 
-    private final HttpClient http = HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .proxy(HttpClient.Builder.NO_PROXY)
-            .build();
-
     /** A missing node if the member does not answer. */
     CompletableFuture<JsonNode> scene(Target member, Duration timeout) {
-        HttpRequest request = HttpRequest.newBuilder(URI.create(member.labUrl() + "/lab/scene"))
-                .timeout(timeout)
-                .build();
-        return http.sendAsync(request, HttpResponse.BodyHandlers.ofString())
-                .thenApply(MemberCalls::result)
-                .exceptionally(silence -> MissingNode.getInstance());
+        URI url = URI.create(member.labUrl() + "/lab/scene");
+        return CompletableFuture.supplyAsync(() -> getOrMissing(url, timeout), Thread::startVirtualThread);
+    }
+
+    private static JsonNode getOrMissing(URI url, Duration timeout) {
+        try {
+            return result(new HttpCall("GET", url, timeout), url);
+        } catch (IOException | Refusal silence) {
+            return MissingNode.getInstance();
+        }
     }
 
     void inject(Target member, String fault, Map<String, Object> fields) {
-        post(member, member.labUrl() + "/lab/" + fault, fields, "");
+        post(member, URI.create(member.labUrl() + "/lab/" + fault), fields, "");
     }
 
     /**
@@ -45,36 +42,30 @@ final class MemberCalls {
      * @param token empty for none
      */
     JsonNode call(Target member, String method, Map<String, Object> fields, String token) {
-        return post(member, member.clientUrl() + "/v3/" + method, fields, token);
+        return post(member, URI.create(member.clientUrl() + "/v3/" + method), fields, token);
     }
 
-    private JsonNode post(Target member, String url, Map<String, Object> fields, String token) {
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url))
-                .timeout(CALL_TIMEOUT)
-                .POST(HttpRequest.BodyPublishers.ofString(
-                        JSON.valueToTree(fields).toString()));
-        if (!token.isEmpty()) {
-            request.header("Authorization", token);
-        }
+    private static JsonNode post(Target member, URI url, Map<String, Object> fields, String token) {
         try {
-            return result(http.send(request.build(), HttpResponse.BodyHandlers.ofString()));
-        } catch (HttpTimeoutException e) {
+            HttpCall call = new HttpCall("POST", url, CALL_TIMEOUT);
+            if (!token.isEmpty()) {
+                call.header("Authorization", token);
+            }
+            return result(call.body("application/json", JSON.valueToTree(fields).toString()), url);
+        } catch (SocketTimeoutException e) {
             throw new Refusal(
                     Exchange.UNAVAILABLE, member.name() + " did not answer within " + CALL_TIMEOUT.toSeconds() + " s");
         } catch (IOException e) {
             throw new Refusal(Exchange.UNAVAILABLE, member.name() + " does not answer");
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new Refusal(Exchange.UNAVAILABLE, "the playground is stopping");
         }
     }
 
-    private static JsonNode result(HttpResponse<String> response) {
-        JsonNode body = parse(response.body());
-        if (response.statusCode() != Exchange.OK || !body.isObject()) {
-            String ofLab = body.path("error").asText(response.uri() + " answered with " + response.statusCode());
+    private static JsonNode result(HttpCall call, URI url) throws IOException {
+        JsonNode body = parse(call.text());
+        if (call.status() != Exchange.OK || !body.isObject()) {
+            String ofLab = body.path("error").asText(url + " answered with " + call.status());
             throw new Refusal(
-                    Math.max(Exchange.BAD_REQUEST, response.statusCode()),
+                    Math.max(Exchange.BAD_REQUEST, call.status()),
                     body.path("message").asText(ofLab));
         }
         return body;

@@ -4,13 +4,11 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.akkad.base.Checks;
+import dev.akkad.base.net.HttpCall;
 import dev.akkad.tools.client.Reasons;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 
 /** A client of one member's fault API. */
@@ -19,10 +17,6 @@ final class LabClient {
     private static final Duration LIMIT = Duration.ofSeconds(10);
 
     private final String endpoint;
-    private final HttpClient http = HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(LIMIT)
-            .build();
 
     /** @param endpoint {@code host:port}, optionally after {@code http://} */
     LabClient(String endpoint) {
@@ -58,30 +52,29 @@ final class LabClient {
     }
 
     private String send(String method, String path, String body, boolean isJson) throws LabException {
-        HttpRequest.Builder request;
         try {
-            request = HttpRequest.newBuilder(URI.create("http://" + endpoint + path));
-        } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException("--endpoint: " + endpoint + " (expected: HOST:PORT)", e);
-        }
-        HttpResponse<String> response;
-        try {
-            response = http.send(
-                    request.timeout(LIMIT)
-                            .method(method, body.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(body))
-                            .build(),
-                    HttpResponse.BodyHandlers.ofString());
+            HttpCall call = new HttpCall(method, url(path), LIMIT);
+            if (!method.equals("GET")) {
+                call.body(isJson ? "application/json" : "text/plain", body);
+            }
+            if (call.succeeded()) {
+                return call.text();
+            }
+            String text = call.text().strip();
+            throw new LabException(isJson ? json(text).path("error").asText("status " + call.status()) : text);
         } catch (IOException e) {
             throw new LabException(
                     "no answer from " + endpoint + ": " + Reasons.of(e) + "; is this a member's --listen-lab-url?");
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new LabException("interrupted");
         }
-        if (response.statusCode() >= 300) {
-            String text = response.body().strip();
-            throw new LabException(isJson ? json(text).path("error").asText("status " + response.statusCode()) : text);
+    }
+
+    private URI url(String path) {
+        try {
+            URI url = URI.create("http://" + endpoint + path);
+            Checks.require(url.getHost() != null, "no host");
+            return url;
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("--endpoint: " + endpoint + " (expected: HOST:PORT)", e);
         }
-        return response.body();
     }
 }
