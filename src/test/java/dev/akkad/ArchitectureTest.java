@@ -22,6 +22,7 @@ import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import java.io.IOException;
+import java.io.StringWriter;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -167,7 +168,8 @@ final class ArchitectureTest {
                     PURE.or(resideInAnyPackage("java.lang", "java.lang.annotation", "java.lang.invoke"))
                             .or(resideInAnyPackage("java.lang.runtime", "java.util..", "java.nio.charset"))
                             .or(resideInAnyPackage("org.jspecify.."))
-                            .or(resideInAnyPackage("com.google.protobuf", "com.fasterxml.jackson.core"))
+                            .or(resideInAnyPackage("com.google.protobuf", "com.fasterxml.jackson.core.."))
+                            .or(type(StringWriter.class))
                             .or(type(IOException.class))) // which those parsers declare also for bytes in memory
             .because("the core must run anywhere, the simulation above all");
 

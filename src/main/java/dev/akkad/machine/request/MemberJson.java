@@ -1,10 +1,11 @@
 package dev.akkad.machine.request;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import dev.akkad.base.Bytes;
 import dev.akkad.base.Checks;
-import dev.akkad.base.JsonStrings;
+import dev.akkad.base.JsonText;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,21 +15,22 @@ public final class MemberJson {
     private MemberJson() {}
 
     public static Bytes encode(MemberRecord member) {
-        StringBuilder json = new StringBuilder(160);
-        json.append("{\"id\":").append(Long.toUnsignedString(member.id())).append(",\"peerURLs\":");
-        appendStrings(json, member.peerUrls());
-        if (member.learner()) {
-            json.append(",\"isLearner\":true");
-        }
-        if (!member.name().isEmpty()) {
-            json.append(",\"name\":");
-            json.append(JsonStrings.quoteAsGo(member.name()));
-        }
-        if (!member.clientUrls().isEmpty()) {
-            json.append(",\"clientURLs\":");
-            appendStrings(json, member.clientUrls());
-        }
-        return Bytes.utf8(json.append('}').toString());
+        return Bytes.utf8(JsonText.GO.write(json -> {
+            json.writeStartObject();
+            json.writeFieldName("id");
+            json.writeNumber(Long.toUnsignedString(member.id()));
+            writeStrings(json, "peerURLs", member.peerUrls());
+            if (member.learner()) {
+                json.writeBooleanField("isLearner", true);
+            }
+            if (!member.name().isEmpty()) {
+                json.writeStringField("name", member.name());
+            }
+            if (!member.clientUrls().isEmpty()) {
+                writeStrings(json, "clientURLs", member.clientUrls());
+            }
+            json.writeEndObject();
+        }));
     }
 
     public static MemberRecord decode(Bytes encoded) {
@@ -67,14 +69,8 @@ public final class MemberJson {
         return strings;
     }
 
-    private static void appendStrings(StringBuilder json, List<String> strings) {
-        json.append('[');
-        for (int i = 0; i < strings.size(); i++) {
-            if (i > 0) {
-                json.append(',');
-            }
-            json.append(JsonStrings.quoteAsGo(strings.get(i)));
-        }
-        json.append(']');
+    private static void writeStrings(JsonGenerator json, String name, List<String> strings) throws IOException {
+        json.writeFieldName(name);
+        json.writeArray(strings.toArray(String[]::new), 0, strings.size());
     }
 }

@@ -1,12 +1,17 @@
 package dev.akkad.server.log;
 
-import dev.akkad.base.JsonStrings;
+import com.fasterxml.jackson.core.JsonGenerator;
+import dev.akkad.base.JsonText;
 import dev.akkad.base.input.GoText;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.LocalDateTime;
 import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -18,27 +23,35 @@ import org.jspecify.annotations.Nullable;
  * string.
  */
 public final class JsonLine {
-    private final StringBuilder line = new StringBuilder(256);
+    static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSS'Z'", Locale.ROOT)
+            .withZone(ZoneOffset.UTC);
+
+    private record Field(String name, @Nullable Object value) {}
+
+    private final List<Field> fields = new ArrayList<>();
 
     public JsonLine(String level, Instant time, String caller, String message) {
-        line.append("{\"level\":\"").append(level).append("\",\"ts\":\"");
-        appendTime(line, time);
-        line.append('"');
+        field("level", level);
+        field("ts", TIME.format(time));
         field("caller", caller);
         field("msg", message);
     }
 
     public JsonLine field(String name, @Nullable Object value) {
-        line.append(',');
-        appendText(name);
-        line.append(':');
-        appendValue(value);
+        fields.add(new Field(name, value));
         return this;
     }
 
-    /** Without line feed. */
+    /** Returns the line without a line feed. */
     public String end() {
-        return line.append('}').toString();
+        return JsonText.LOG.write(json -> {
+            json.writeStartObject();
+            for (Field field : fields) {
+                json.writeFieldName(field.name());
+                write(json, field.value());
+            }
+            json.writeEndObject();
+        });
     }
 
     /** {@code server/Launcher.java} for the class {@code dev.akkad.server.Launcher}. */
@@ -50,72 +63,29 @@ public final class JsonLine {
         return outer.substring(packageName + 1).replace('.', '/') + ".java";
     }
 
-    /** {@code 2024-01-01T00:00:00.000000Z}; written by hand because loading a formatter slows startup. */
-    static void appendTime(StringBuilder out, Instant time) {
-        LocalDateTime utc = LocalDateTime.ofEpochSecond(time.getEpochSecond(), time.getNano(), ZoneOffset.UTC);
-        appendDigits(out, utc.getYear(), 4);
-        appendDigits(out, utc.getMonthValue(), 2, '-');
-        appendDigits(out, utc.getDayOfMonth(), 2, '-');
-        appendDigits(out, utc.getHour(), 2, 'T');
-        appendDigits(out, utc.getMinute(), 2, ':');
-        appendDigits(out, utc.getSecond(), 2, ':');
-        appendDigits(out, utc.getNano() / 1_000, 6, '.');
-        out.append('Z');
-    }
-
-    private static void appendDigits(StringBuilder out, int number, int width, char before) {
-        appendDigits(out.append(before), number, width);
-    }
-
-    private static void appendDigits(StringBuilder out, int number, int width) {
-        String digits = Integer.toString(number);
-        out.append("0".repeat(Math.max(0, width - digits.length()))).append(digits);
-    }
-
-    private void appendValue(@Nullable Object value) {
-        if (value == null) {
-            line.append("null");
-        } else if (value instanceof Boolean || isFinite(value)) {
-            line.append(value);
-        } else if (value instanceof Duration duration) {
-            appendText(GoText.duration(duration));
-        } else if (value instanceof Collection<?> items) {
-            appendArray(items);
-        } else if (value instanceof Map<?, ?> map) {
-            appendMap(map);
-        } else {
-            appendText(value.toString());
+    private static void write(JsonGenerator json, @Nullable Object value) throws IOException {
+        switch (value) {
+            case null -> json.writeNull();
+            case Boolean flag -> json.writeBoolean(flag);
+            // JSON cannot represent infinity or NaN.
+            case Number number when Double.isFinite(number.doubleValue()) -> json.writeNumber(number.toString());
+            case Duration duration -> json.writeString(GoText.duration(duration));
+            case Collection<?> items -> {
+                json.writeStartArray();
+                for (Object item : items) {
+                    write(json, item);
+                }
+                json.writeEndArray();
+            }
+            case Map<?, ?> map -> {
+                json.writeStartObject();
+                for (Map.Entry<?, ?> entry : map.entrySet()) {
+                    json.writeFieldName(String.valueOf(entry.getKey()));
+                    write(json, entry.getValue());
+                }
+                json.writeEndObject();
+            }
+            default -> json.writeString(value.toString());
         }
-    }
-
-    /** JSON cannot represent infinity or NaN. */
-    private static boolean isFinite(Object value) {
-        return value instanceof Number number && Double.isFinite(number.doubleValue());
-    }
-
-    private void appendArray(Iterable<?> items) {
-        String separator = "[";
-        for (Object item : items) {
-            line.append(separator);
-            appendValue(item);
-            separator = ",";
-        }
-        line.append(separator.equals("[") ? "[]" : "]");
-    }
-
-    private void appendMap(Map<?, ?> map) {
-        String separator = "{";
-        for (Map.Entry<?, ?> entry : map.entrySet()) {
-            line.append(separator);
-            appendText(String.valueOf(entry.getKey()));
-            line.append(':');
-            appendValue(entry.getValue());
-            separator = ",";
-        }
-        line.append(separator.equals("{") ? "{}" : "}");
-    }
-
-    private void appendText(String text) {
-        line.append(JsonStrings.quoteForLog(text));
     }
 }

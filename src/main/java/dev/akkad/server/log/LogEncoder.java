@@ -54,7 +54,7 @@ final class LogEncoder extends EncoderBase<ILoggingEvent> {
 
     private static String consoleLine(ILoggingEvent event) {
         StringBuilder line = new StringBuilder(256);
-        JsonLine.appendTime(line, event.getInstant());
+        JsonLine.TIME.formatTo(event.getInstant(), line);
         line.append('\t').append(level(event)).append('\t');
         line.append(JsonLine.caller(event.getLoggerName())).append('\t').append(event.getFormattedMessage());
         addFields(

@@ -1,13 +1,14 @@
 package dev.akkad.tools.print;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
 import com.google.protobuf.Message;
-import dev.akkad.base.JsonStrings;
+import dev.akkad.base.JsonText;
 import dev.akkad.base.input.GoText;
-import java.util.Base64;
+import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 
@@ -18,11 +19,11 @@ import java.util.Set;
 public final class GoJson {
     private static final Set<String> IDS = Set.of("cluster_id", "member_id", "ID");
 
-    private final StringBuilder text = new StringBuilder();
-
+    private final JsonGenerator json;
     private final boolean hexIds;
 
-    private GoJson(boolean hexIds) {
+    private GoJson(JsonGenerator json, boolean hexIds) {
+        this.json = json;
         this.hexIds = hexIds;
     }
 
@@ -32,39 +33,31 @@ public final class GoJson {
 
     /** @param hexIds whether cluster and member ids are written as hexadecimal strings */
     static String of(Message message, boolean hexIds) {
-        GoJson json = new GoJson(hexIds);
-        json.message(message);
-        return json.text.toString();
+        return JsonText.GO.write(json -> new GoJson(json, hexIds).message(message));
     }
 
     static String bytes(ByteString value) {
-        return '"' + Base64.getEncoder().encodeToString(value.toByteArray()) + '"';
+        return JsonText.GO.write(json -> json.writeBinary(value.toByteArray()));
     }
 
-    private void message(Message message) {
-        text.append('{');
-        int start = text.length();
+    private void message(Message message) throws IOException {
+        json.writeStartObject();
         for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
-            OneofDescriptor oneof = field.getRealContainingOneof();
             boolean isSet = field.isRepeated() ? message.getRepeatedFieldCount(field) > 0 : isSet(message, field);
             if (!isSet) {
                 continue;
             }
-            if (text.length() > start) {
-                text.append(',');
-            }
-            if (oneof != null) {
+            OneofDescriptor oneof = field.getRealContainingOneof();
+            if (oneof == null) {
+                field(message, field);
+            } else {
                 String name = oneof.getName();
-                text.append('"')
-                        .append(Character.toUpperCase(name.charAt(0)))
-                        .append(name, 1, name.length())
-                        .append("\":{");
+                json.writeObjectFieldStart(Character.toUpperCase(name.charAt(0)) + name.substring(1));
+                field(message, field);
+                json.writeEndObject();
             }
-            text.append('"').append(field.getName()).append("\":");
-            field(message, field);
-            text.append(oneof == null ? "" : "}");
         }
-        text.append('}');
+        json.writeEndObject();
     }
 
     private static boolean isSet(Message message, FieldDescriptor field) {
@@ -73,36 +66,35 @@ public final class GoJson {
                 : !message.getField(field).equals(field.getDefaultValue());
     }
 
-    private void field(Message message, FieldDescriptor field) {
+    private void field(Message message, FieldDescriptor field) throws IOException {
+        json.writeFieldName(field.getName());
         if (!field.isRepeated()) {
             value(field, message.getField(field));
             return;
         }
-        text.append('[');
-        List<?> values = (List<?>) message.getField(field);
-        for (int i = 0; i < values.size(); i++) {
-            text.append(i == 0 ? "" : ",");
-            value(field, values.get(i));
+        json.writeStartArray();
+        for (Object item : (List<?>) message.getField(field)) {
+            value(field, item);
         }
-        text.append(']');
+        json.writeEndArray();
     }
 
-    private void value(FieldDescriptor field, Object value) {
+    private void value(FieldDescriptor field, Object value) throws IOException {
         if (value instanceof Message inner) {
             message(inner);
         } else if (value instanceof ByteString bytes) {
-            text.append(bytes(bytes));
+            json.writeBinary(bytes.toByteArray());
         } else if (value instanceof String string) {
-            text.append(JsonStrings.quoteAsGo(string));
+            json.writeString(string);
         } else if (value instanceof EnumValueDescriptor constant) {
-            text.append(constant.getNumber());
+            json.writeNumber(constant.getNumber());
         } else if (hexIds && IDS.contains(field.getName())) {
-            text.append(JsonStrings.quoteAsGo(GoText.hex((Long) value)));
+            json.writeString(GoText.hex((Long) value));
         } else {
             switch (field.getType()) {
-                case UINT64, FIXED64 -> text.append(Long.toUnsignedString((Long) value));
-                case UINT32, FIXED32 -> text.append(Integer.toUnsignedString((Integer) value));
-                default -> text.append(value);
+                case UINT64, FIXED64 -> json.writeNumber(Long.toUnsignedString((Long) value));
+                case UINT32, FIXED32 -> json.writeNumber(Integer.toUnsignedLong((Integer) value));
+                default -> json.writeObject(value);
             }
         }
     }

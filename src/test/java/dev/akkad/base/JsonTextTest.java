@@ -6,14 +6,15 @@ import java.util.Objects;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-final class JsonStringsTest {
+final class JsonTextTest {
     @ParameterizedTest
     @CsvSource({
-        // the code point, then how quote, quoteAsGo and quoteForLog write it; nothing = unchanged
+        // the code point, then how PLAIN, GO and LOG write it; nothing = unchanged
         "0x22, \\\", \\\", \\\"",
         "0x5c, \\\\, \\\\, \\\\",
-        "0x0a, \\u000a, \\n, \\n",
-        "0x08, \\u0008, \\b, \\u0008",
+        "0x0a, \\n, \\n, \\n",
+        "0x08, \\b, \\b, \\u0008",
+        "0x1b, \\u001b, \\u001b, \\u001b",
         "0x3c, , \\u003c, ",
         "0x2028, , \\u2028, ",
         "0x7f, , , \\u007f",
@@ -23,8 +24,8 @@ final class JsonStringsTest {
     void eachFormEscapesItsOwnCharacters(int codePoint, String plain, String go, String log) {
         String text = Character.toString(codePoint);
 
-        assertThat(JsonStrings.quote(text)).isEqualTo('"' + Objects.toString(plain, text) + '"');
-        assertThat(JsonStrings.quoteAsGo(text)).isEqualTo('"' + Objects.toString(go, text) + '"');
-        assertThat(JsonStrings.quoteForLog(text)).isEqualTo('"' + Objects.toString(log, text) + '"');
+        assertThat(JsonText.PLAIN.quote(text)).isEqualTo('"' + Objects.toString(plain, text) + '"');
+        assertThat(JsonText.GO.quote(text)).isEqualTo('"' + Objects.toString(go, text) + '"');
+        assertThat(JsonText.LOG.quote(text)).isEqualTo('"' + Objects.toString(log, text) + '"');
     }
 }
