@@ -1,9 +1,12 @@
 package dev.akkad.base.tls;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Pki;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.PublicKey;
@@ -37,6 +40,16 @@ final class KeyFilesTest {
                         .isEqualTo(certified.getAlgorithm());
                 assertThat(KeyFiles.publicKey(file, certified.getAlgorithm())).isEqualTo(certified);
             }
+        }
+    }
+
+    @Test
+    void theTextAroundAKeyMayBeInAnyCharset() throws Exception {
+        Pki.Pair pair = new Pki(directory, "authority").issue("member");
+        String text = "friendlyName: J\u00fcrgen\n" + Files.readString(pair.key());
+
+        for (Charset charset : List.of(UTF_8, UTF_16, ISO_8859_1)) {
+            assertThat(KeyFiles.publicKey(text.getBytes(charset), "EC")).isEqualTo(certified(pair));
         }
     }
 
