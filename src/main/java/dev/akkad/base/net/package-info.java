@@ -1,4 +1,4 @@
-/** Sets the options that all TCP sockets of members and tools share, and sends HTTP requests. The subpackage serves HTTP. */
+/** Sets the options that all TCP sockets share, and sends HTTP requests. The subpackage serves HTTP. */
 @NullMarked
 package dev.akkad.base.net;
 

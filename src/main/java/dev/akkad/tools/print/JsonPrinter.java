@@ -101,8 +101,8 @@ final class JsonPrinter extends Printer {
                 members.isEmpty()
                         ? "null"
                         : members.stream()
-                                .map(member -> "{\"Endpoint\":" + JsonText.GO.quote(member.endpoint()) + ",\""
-                                        + name + "\":" + GoJson.of(member.answer()) + "}")
+                                .map(member -> "{\"Endpoint\":" + JsonText.GO.quote(member.endpoint()) + ",\"" + name
+                                        + "\":" + GoJson.of(member.answer()) + "}")
                                 .collect(joining(",", "[", "]")));
     }
 }

@@ -74,7 +74,8 @@ public final class SimpleServer implements AutoCloseable {
     /** @param name of its threads */
     public SimpleServer(String name, InetSocketAddress address, Pages pages) throws IOException {
         server = HttpServer.create(address, CONNECTIONS_MAX, "/", exchange -> serve(exchange, pages));
-        workers = Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name(name).factory());
+        workers =
+                Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name(name).factory());
         server.setExecutor(workers);
         // The server's own thread is a daemon only if a daemon starts it.
         CompletableFuture.runAsync(server::start, workers).join();
@@ -88,7 +89,8 @@ public final class SimpleServer implements AutoCloseable {
         byte[] body = exchange.getRequestBody().readNBytes(BODY_BYTES_MAX + 1);
         Request request = new Request(exchange, new String(body, UTF_8));
         if (body.length > BODY_BYTES_MAX) {
-            request.respond(HTTP_ENTITY_TOO_LARGE, "text/plain; charset=utf-8", "at most " + BODY_BYTES_MAX + " bytes\n");
+            request.respond(
+                    HTTP_ENTITY_TOO_LARGE, "text/plain; charset=utf-8", "at most " + BODY_BYTES_MAX + " bytes\n");
             return;
         }
         try {

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /** As much of S3 as a witness needs, in memory and on loopback. Every answer is late, as from a distant region. */
@@ -22,7 +23,7 @@ final class SlowBucket implements AutoCloseable {
     SlowBucket(Duration delay) throws IOException {
         server = new SimpleServer("bucket", new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), request -> {
             Answer answer = answer(request);
-            Thread.sleep(delay);
+            TimeUnit.MILLISECONDS.sleep(delay.toMillis());
             request.respond(answer.status(), "application/xml", answer.body());
         });
     }
