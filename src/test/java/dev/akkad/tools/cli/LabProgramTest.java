@@ -2,6 +2,7 @@ package dev.akkad.tools.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.base.net.http.SimpleServer;
 import dev.akkad.server.lab.Lab;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -91,6 +92,18 @@ final class LabProgramTest {
         assertThat(err.toString())
                 .hasLineCount(1)
                 .startsWith("Error: no answer from 127.0.0.1:1: connection refused; ");
+    }
+
+    @Test
+    void aMembersRefusalIsShownAsItIs() throws IOException {
+        SimpleServer.Pages refusing = request -> request.respond(400, "application/json", "{\"error\":\"not now\"}");
+        try (SimpleServer lab = new SimpleServer("test", new InetSocketAddress("127.0.0.1", 0), refusing)) {
+            String endpoint = "127.0.0.1:" + lab.address().getPort();
+
+            assertThat(run("heal", "--endpoint", endpoint)).isEqualTo(LabProgram.FAILED);
+        }
+
+        assertThat(err.toString()).isEqualTo("Error: not now" + System.lineSeparator());
     }
 
     @Test

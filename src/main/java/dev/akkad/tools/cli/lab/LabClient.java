@@ -52,20 +52,23 @@ final class LabClient {
     }
 
     private String send(String method, String path, String body, boolean isJson) throws LabException {
+        int status;
+        String text;
         try {
             HttpCall call = new HttpCall(method, url(path), LIMIT);
             if (!method.equals("GET")) {
                 call.body(isJson ? "application/json" : "text/plain", body);
             }
-            if (call.succeeded()) {
-                return call.text();
-            }
-            String text = call.text().strip();
-            throw new LabException(isJson ? json(text).path("error").asText("status " + call.status()) : text);
+            status = call.status();
+            text = call.text();
         } catch (IOException e) {
             throw new LabException(
                     "no answer from " + endpoint + ": " + Reasons.of(e) + "; is this a member's --listen-lab-url?");
         }
+        if (status >= 300) {
+            throw new LabException(isJson ? json(text).path("error").asText("status " + status) : text.strip());
+        }
+        return text;
     }
 
     private URI url(String path) {
