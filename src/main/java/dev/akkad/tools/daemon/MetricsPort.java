@@ -1,14 +1,11 @@
 package dev.akkad.tools.daemon;
 
-import static java.net.HttpURLConnection.HTTP_NOT_FOUND;
-import static java.net.HttpURLConnection.HTTP_OK;
-import static java.net.HttpURLConnection.HTTP_UNAVAILABLE;
-
 import dev.akkad.base.input.FileText;
 import dev.akkad.base.net.http.SimpleServer;
 import dev.akkad.tools.parser.Failure;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.URL;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
@@ -17,7 +14,9 @@ import java.util.regex.Pattern;
 /** Serves {@code /metrics} and {@code /health}. */
 public final class MetricsPort implements AutoCloseable {
     private static final Pattern URL = Pattern.compile("http://([^/@]+):(\\d{1,5})/?");
-    private static final String TEXT = "text/plain; version=0.0.4; charset=utf-8";
+    private static final int OK = 200;
+    private static final int NOT_FOUND = 404;
+    private static final int UNAVAILABLE = 503;
 
     private final SimpleServer server;
 
@@ -41,15 +40,19 @@ public final class MetricsPort implements AutoCloseable {
 
     private static void serve(
             SimpleServer.Request request, Supplier<String> metrics, Supplier<Optional<String>> trouble) {
-        String path = request.path();
+        String path = request.head().path();
         if (path.startsWith("/metrics")) {
-            request.respond(HTTP_OK, TEXT, metrics.get());
+            respond(request, OK, metrics.get());
         } else if (path.startsWith("/health")) {
             Optional<String> reason = trouble.get();
-            request.respond(reason.isEmpty() ? HTTP_OK : HTTP_UNAVAILABLE, TEXT, reason.orElse("ok") + "\n");
+            respond(request, reason.isEmpty() ? OK : UNAVAILABLE, reason.orElse("ok") + "\n");
         } else {
-            request.respond(HTTP_NOT_FOUND, TEXT, "404 page not found\n");
+            respond(request, NOT_FOUND, "404 page not found\n");
         }
+    }
+
+    private static void respond(SimpleServer.Request request, int status, String text) {
+        var unused = request.respond(status, "text/plain; version=0.0.4; charset=utf-8", text);
     }
 
     @Override

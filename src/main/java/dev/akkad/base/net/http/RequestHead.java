@@ -103,21 +103,13 @@ public record RequestHead(String method, String target, HttpHeaders headers, Cha
 
     /** Without the port, and an IPv6 address in brackets. It is empty if the client has named no valid host. */
     public String host() {
-        return hostIn(header("Host"));
-    }
-
-    private static String hostIn(@Nullable String hostHeader) {
-        Matcher authority = AUTHORITY.matcher(Objects.toString(hostHeader, ""));
+        Matcher authority = AUTHORITY.matcher(headers.get(HttpHeaderNames.HOST, ""));
         return authority.matches() ? authority.group(1) : "";
     }
 
     /** Whether {@link #host} is an address or localhost, which another site cannot rebind to this server. */
     public boolean hasLiteralHost() {
-        return namesLiteralHost(header("Host"));
-    }
-
-    public static boolean namesLiteralHost(@Nullable String hostHeader) {
-        return LITERAL_HOST.matcher(hostIn(hostHeader)).matches();
+        return LITERAL_HOST.matcher(host()).matches();
     }
 
     /** Null without TLS. */

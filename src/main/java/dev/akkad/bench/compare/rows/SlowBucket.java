@@ -1,5 +1,7 @@
 package dev.akkad.bench.compare.rows;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.akkad.base.net.http.SimpleServer;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -9,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -23,8 +26,10 @@ final class SlowBucket implements AutoCloseable {
     SlowBucket(Duration delay) throws IOException {
         server = new SimpleServer("bucket", new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), request -> {
             Answer answer = answer(request);
-            TimeUnit.MILLISECONDS.sleep(delay.toMillis());
-            request.respond(answer.status(), "application/xml", answer.body());
+            CompletableFuture.delayedExecutor(delay.toMillis(), TimeUnit.MILLISECONDS)
+                    .execute(() -> {
+                        var unused = request.respond(answer.status(), "application/xml", answer.body());
+                    });
         });
     }
 
@@ -41,9 +46,9 @@ final class SlowBucket implements AutoCloseable {
     }
 
     private Answer answer(SimpleServer.Request request) {
-        String key = request.path().replaceFirst("^/bucket/?", "");
-        if (request.method().equals("PUT")) {
-            boolean isNew = objects.putIfAbsent(key, request.body()) == null;
+        String key = request.head().path().replaceFirst("^/bucket/?", "");
+        if (request.head().is("PUT")) {
+            boolean isNew = objects.putIfAbsent(key, new String(request.body(), UTF_8)) == null;
             return new Answer(isNew ? HttpURLConnection.HTTP_OK : HttpURLConnection.HTTP_PRECON_FAILED, "");
         }
         String content = key.isEmpty() ? listing() : objects.get(key);

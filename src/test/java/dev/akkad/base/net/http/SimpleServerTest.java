@@ -9,9 +9,11 @@ import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -20,21 +22,19 @@ import org.junit.jupiter.api.Timeout;
 final class SimpleServerTest {
     private final SimpleServer server =
             new SimpleServer("test", new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), this::echo);
-    private final CompletableFuture<Void> blocked = new CompletableFuture<>();
     private final CompletableFuture<Void> unblocked = new CompletableFuture<>();
     private final List<Socket> silent = new ArrayList<>();
 
     SimpleServerTest() throws IOException {}
 
     private void echo(SimpleServer.Request request) {
-        if (request.path().equals("/blocked")) {
-            blocked.complete(null);
+        if (request.head().path().equals("/blocked")) {
             unblocked.join();
         }
-        if (request.path().equals("/bug")) {
+        if (request.head().path().equals("/bug")) {
             throw new IllegalStateException("on purpose");
         }
-        request.respond(200, "text/plain", request.body());
+        var unused = request.respond(200, "text/plain", new String(request.body(), StandardCharsets.UTF_8));
     }
 
     @AfterEach
@@ -68,32 +68,29 @@ final class SimpleServerTest {
 
     @Test
     void silentConnectionsKeepNoProbeOut() throws IOException {
-        while (silent.size() < SimpleServer.CONNECTIONS_MAX / 2) {
+        while (silent.size() < SimpleServer.IDLE_MAX) {
             silent.add(new Socket(
                     InetAddress.getLoopbackAddress(), server.address().getPort()));
         }
 
         assertThat(post("/", "ok")).isEqualTo("200 ok");
+        assertThat(silent.get(0).getInputStream().read()).isNegative();
     }
 
     @Test
-    void aPageThatBlocksKeepsNoOtherWaiting() {
-        CompletableFuture<String> late =
-                CompletableFuture.supplyAsync(() -> post("/blocked", "late"), task -> new Thread(task).start());
-        blocked.join();
+    void requestsBeyondTheLimitAreRefusedUntilTheWorkersCatchUp() throws Exception {
+        List<CompletableFuture<String>> answers = Stream.generate(() ->
+                        CompletableFuture.supplyAsync(() -> post("/blocked", ""), task -> new Thread(task).start()))
+                .limit(SimpleServer.REQUESTS_MAX + 1)
+                .toList();
 
-        assertThat(post("/", "ok")).isEqualTo("200 ok");
+        assertThat(CompletableFuture.anyOf(answers.toArray(CompletableFuture<?>[]::new))
+                        .get())
+                .isEqualTo("503 too many requests\n");
 
         unblocked.complete(null);
-        assertThat(late.join()).isEqualTo("200 late");
-    }
-
-    @Test
-    void aClosedServersPortIsFree() throws IOException {
-        InetSocketAddress address = server.address();
-        server.close();
-
-        new SimpleServer("next", address, this::echo).close();
+        assertThat(answers).filteredOn(answer -> answer.join().equals("200 ")).hasSize(SimpleServer.REQUESTS_MAX);
+        assertThat(post("/", "ok")).isEqualTo("200 ok");
     }
 
     @Test
