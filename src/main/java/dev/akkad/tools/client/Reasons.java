@@ -23,9 +23,6 @@ public final class Reasons {
         if (cause instanceof UnknownHostException || cause instanceof UnresolvedAddressException) {
             return "no such host";
         }
-        if (failure instanceof ConnectException && failure.getMessage() == null) {
-            return "connection refused"; // the JDK's HTTP client gives no message
-        }
         String text =
                 Objects.requireNonNullElse(cause.getMessage(), cause.getClass().getSimpleName());
         if (cause instanceof ConnectException) {
