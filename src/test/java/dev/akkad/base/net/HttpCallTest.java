@@ -1,15 +1,20 @@
 package dev.akkad.base.net;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.base.net.http.SimpleServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,19 +22,19 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(60)
 final class HttpCallTest {
-    private static SimpleServer serving(SimpleServer.Pages pages) throws IOException {
-        return new SimpleServer("test", new InetSocketAddress("127.0.0.1", 0), pages);
-    }
-
-    private static URI url(SimpleServer server) {
-        return URI.create("http://127.0.0.1:" + server.address().getPort() + "/");
+    private static URI url(int port) {
+        return URI.create("http://127.0.0.1:" + port + "/");
     }
 
     @ParameterizedTest
     @CsvSource({"200, gr\u00fcn", "204, ''", "401, invalid auth token", "404, ''", "503, no leader"})
     void aResponseHasItsTextWhateverItsStatus(int status, String text) throws IOException {
-        try (SimpleServer server = serving(request -> request.respond(status, "text/plain", request.body()))) {
-            HttpCall call = new HttpCall("POST", url(server), Duration.ofMinutes(1)).body("text/plain", text);
+        SimpleServer.Pages echo = request -> {
+            var unused = request.respond(status, "text/plain", new String(request.body(), UTF_8));
+        };
+        try (SimpleServer server = new SimpleServer("test", new InetSocketAddress("127.0.0.1", 0), echo)) {
+            HttpCall call =
+                    new HttpCall("POST", url(server.address().getPort()), Duration.ofMinutes(1)).body("text/plain", text);
 
             assertThat(call.text()).isEqualTo(text);
             assertThat(call.status()).isEqualTo(status);
@@ -39,17 +44,20 @@ final class HttpCallTest {
 
     @Test
     void aResponseThatFallsSilentTimesOut() throws IOException {
-        try (SimpleServer server = serving(HttpCallTest::sendOnlyTheHeaders)) {
-            HttpCall call = new HttpCall("GET", url(server), Duration.ofMillis(300));
+        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            CompletableFuture<Socket> silent = CompletableFuture.supplyAsync(() -> sendOnlyTheHeaders(server));
+            HttpCall call = new HttpCall("GET", url(server.getLocalPort()), Duration.ofMillis(300));
 
             assertThatThrownBy(call::text).isInstanceOf(SocketTimeoutException.class);
+            silent.join().close();
         }
     }
 
-    private static void sendOnlyTheHeaders(SimpleServer.Request request) {
+    private static Socket sendOnlyTheHeaders(ServerSocket server) {
         try {
-            request.exchange().sendResponseHeaders(200, 1);
-            request.exchange().getResponseBody().flush();
+            Socket client = server.accept();
+            client.getOutputStream().write("HTTP/1.1 200 OK\r\nContent-Length: 1\r\n\r\n".getBytes(UTF_8));
+            return client;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
