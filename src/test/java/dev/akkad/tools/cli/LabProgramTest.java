@@ -96,7 +96,9 @@ final class LabProgramTest {
 
     @Test
     void aMembersRefusalIsShownAsItIs() throws IOException {
-        SimpleServer.Pages refusing = request -> request.respond(400, "application/json", "{\"error\":\"not now\"}");
+        SimpleServer.Pages refusing = request -> {
+            var unused = request.respond(400, "application/json", "{\"error\":\"not now\"}");
+        };
         try (SimpleServer lab = new SimpleServer("test", new InetSocketAddress("127.0.0.1", 0), refusing)) {
             String endpoint = "127.0.0.1:" + lab.address().getPort();
 
