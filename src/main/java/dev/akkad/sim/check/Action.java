@@ -2,6 +2,7 @@ package dev.akkad.sim.check;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** A client's request, reduced to what the checks need. Keys and values are ASCII text. */
 public sealed interface Action {
@@ -54,6 +55,10 @@ public sealed interface Action {
 
     /** @param modRevision the key's required mod revision, 0 = absent */
     record Guard(String key, long modRevision) {
+        boolean holdsFor(Result.@Nullable Version version) {
+            return modRevision == (version == null ? 0 : version.modRevision());
+        }
+
         @Override
         public String toString() {
             return key + (modRevision == 0 ? " is absent" : " was last changed at revision " + modRevision);

@@ -38,12 +38,7 @@ final class Replay {
     }
 
     boolean holds(List<Action.Guard> guards) {
-        return guards.stream().allMatch(guard -> modRevision(guard.key()) == guard.modRevision());
-    }
-
-    private long modRevision(String key) {
-        Result.Version version = live.get(key);
-        return version == null ? 0 : version.modRevision();
+        return guards.stream().allMatch(guard -> guard.holdsFor(live.get(guard.key())));
     }
 
     /** The changes that would change something: all but deletes of absent keys. */

@@ -7,10 +7,13 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks a history against the order given by its revisions, in linear time.
+ * Checks a history against the order given by its revisions, after a run.
  *
  * <p>Given all commits since revision 1, it verifies that revisions have no gaps; each revision comes from exactly one
  * request and no request causes two; every acknowledged write is at its reported revision; every response matches the
@@ -22,6 +25,10 @@ public final class RevisionCheck {
 
     private final List<Op> ops;
     private final List<Commit> log;
+    /** A deletion has version 0. */
+    private final NavigableMap<Long, List<Result.Version>> changesByRevision = new TreeMap<>(Map.of(1L, List.of()));
+
+    private final CommittedHistory<Result.Version> history;
     private final List<Violation> violations = new ArrayList<>();
 
     /** The operation that caused each revision. */
@@ -36,6 +43,10 @@ public final class RevisionCheck {
         this.ops = ops.stream().sorted(Comparator.comparingLong(Op::calledAt)).toList();
         this.log = log;
         this.floor = new Floor(ops);
+        this.history = new CommittedHistory<>(
+                changesByRevision::lastKey,
+                revision -> changesByRevision.getOrDefault(revision, List.of()),
+                made -> made.version() == 0 ? new Action.Delete(made.key()) : new Action.Put(made.key(), made.value()));
     }
 
     /**
@@ -125,17 +136,21 @@ public final class RevisionCheck {
     private void replay() {
         Map<Long, List<Op>> answers = answersByRevision();
         Replay state = new Replay();
-        compareAnswers(answers.remove(1L), state);
+        compareAnswers(answers.remove(1L), 1);
         for (Commit commit : log) {
-            explain(commit, state);
             state.apply(commit.changes());
-            compareAnswers(answers.remove(state.revision()), state);
+            changesByRevision.put(commit.revision(), commit.changes().stream()
+                    .map(change -> Objects.requireNonNullElse(
+                            state.version(change.key()), new Result.Version(change.key(), "", 0, commit.revision(), 0)))
+                    .toList());
+            explain(commit);
+            compareAnswers(answers.remove(commit.revision()), commit.revision());
         }
         answers.values().stream()
                 .flatMap(List::stream)
                 .forEach(op -> violations.add(Violation.of(op, op + " names a revision that was never committed")));
         explained.forEach((revision, op) -> {
-            if (revision < 2 || revision > state.revision()) {
+            if (revision < 2 || revision > history.lastRevision()) {
                 violations.add(
                         Violation.of(op, "%s is lost: nothing was committed at revision %d".formatted(op, revision)));
             }
@@ -158,17 +173,17 @@ public final class RevisionCheck {
         return answers;
     }
 
-    private void explain(Commit commit, Replay before) {
+    private void explain(Commit commit) {
         Op op = explained.get(commit.revision());
         if (op == null) {
-            op = takeAnonymous(commit, before);
+            op = takeAnonymous(commit);
         }
         if (op == null) {
             violations.add(Violation.at(
                     commit.revision(),
                     "nobody asked for the %s, which is revision %d"
                             .formatted(Prose.list(commit.changes()), commit.revision())));
-        } else if (!couldBe(op, commit, before)) {
+        } else if (!couldBe(op, commit)) {
             violations.add(Violation.of(
                     op,
                     "revision %d is the %s, which %s cannot have made"
@@ -177,10 +192,10 @@ public final class RevisionCheck {
     }
 
     /** Revisions are visited in order, and a candidate for this one also fits each later one, so any choice works. */
-    private @Nullable Op takeAnonymous(Commit commit, Replay before) {
+    private @Nullable Op takeAnonymous(Commit commit) {
         for (Iterator<Op> left = anonymous.iterator(); left.hasNext(); ) {
             Op op = left.next();
-            if (couldBe(op, commit, before) && commit.revision() > floor.before(op.calledAt())) {
+            if (couldBe(op, commit) && commit.revision() > floor.before(op.calledAt())) {
                 left.remove();
                 return op;
             }
@@ -188,32 +203,36 @@ public final class RevisionCheck {
         return null;
     }
 
-    private static boolean couldBe(Op op, Commit commit, Replay before) {
+    private boolean couldBe(Op op, Commit commit) {
         Action.Write write = (Action.Write) op.action();
-        return before.holds(write.guards()) && before.effective(write.changes()).equals(commit.changes());
+        return holds(write, commit.revision() - 1) && history.couldHaveMade(write.changes(), commit.revision());
     }
 
-    private void compareAnswers(@Nullable List<Op> answers, Replay state) {
+    private boolean holds(Action.Write write, long revision) {
+        return write.guards().stream().allMatch(guard -> guard.holdsFor(history.get(guard.key(), revision)));
+    }
+
+    private void compareAnswers(@Nullable List<Op> answers, long revision) {
         for (Op op : answers == null ? List.<Op>of() : answers) {
             if (op.action() instanceof Action.Read read && op.result() instanceof Result.Found found) {
-                List<Result.Version> expected = state.range(read.from(), read.to());
+                List<Result.Version> expected = history.range(read.from(), read.to(), revision);
                 if (!found.versions().equals(expected)) {
                     violations.add(Violation.of(
                             op,
                             "the answer to %s is not the data of revision %d: it %s"
                                     .formatted(
                                             op.call(),
-                                            state.revision(),
+                                            revision,
                                             Prose.difference(expected, found.versions()))));
                 }
             } else if (op.action() instanceof Action.Write write && op.result() instanceof Result.Wrote wrote) {
-                boolean holds = state.holds(write.guards());
+                boolean holds = holds(write, revision);
                 if (holds != wrote.succeeded()
-                        || holds && !state.effective(write.changes()).isEmpty()) {
+                        || holds && !history.changesNothing(write.changes(), revision)) {
                     violations.add(Violation.of(
                             op,
                             "%s changed nothing, which contradicts the state at revision %d"
-                                    .formatted(op, state.revision())));
+                                    .formatted(op, revision)));
                 }
             }
         }

@@ -5,7 +5,7 @@
  * their responses in a {@link WatchRecord}. Three checks run afterwards:
  *
  * <ul>
- *   <li>{@link RevisionCheck} replays the order given by the revisions, in linear time.
+ *   <li>{@link RevisionCheck} compares each answer with the {@link CommittedHistory} at its revision.
  *   <li>{@link LinearizabilityCheck} searches for a valid order without trusting the revisions.
  *   <li>{@link WatchCheck} compares a watcher's events with the commits.
  * </ul>

@@ -15,14 +15,16 @@ import dev.akkad.machine.wire.pb.etcdserverpb.WatchRequest;
 import dev.akkad.machine.wire.pb.etcdserverpb.WatchResponse;
 import dev.akkad.machine.wire.pb.mvccpb.Event;
 import dev.akkad.machine.wire.pb.mvccpb.KeyValue;
-import java.util.Collections;
+import dev.akkad.sim.check.Action;
+import dev.akkad.sim.check.CommittedHistory;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
@@ -32,26 +34,36 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Compares each answer to the user's program with the committed history at its revision. */
+/** Puts each call of the user's program in the terms of the {@link CommittedHistory}, and asks whether its answer fits. */
 final class AnswerCheck {
     private static final Comparator<ByteString> KEY_ORDER = ByteString.unsignedLexicographicalComparator();
     private static final ByteString TO_THE_END = ByteString.copyFrom(new byte[1]);
 
-    private final LongSupplier lastRevision;
-    private final LongFunction<List<KeyValue>> changesAt;
+    private final CommittedHistory<KeyValue> history;
     private final Consumer<String> violated;
 
-    private final NavigableMap<ByteString, NavigableMap<Long, KeyValue>> history = new TreeMap<>(KEY_ORDER);
     private final Set<Long> claimed = new HashSet<>();
-    private long known = 1;
     /** The highest revision that any answer has shown. */
     private long floor;
 
     /** @param changesAt what a revision changed; a deletion has version 0 */
     AnswerCheck(LongSupplier lastRevision, LongFunction<List<KeyValue>> changesAt, Consumer<String> violated) {
-        this.lastRevision = lastRevision;
-        this.changesAt = changesAt;
+        this.history = new CommittedHistory<>(lastRevision, changesAt, AnswerCheck::asChange);
         this.violated = violated;
+    }
+
+    private static Action.Change asChange(KeyValue kv) {
+        String key = latin1(kv.getKey());
+        return kv.getVersion() == 0 ? new Action.Delete(key) : new Action.Put(key, latin1(kv.getValue()));
+    }
+
+    /** The history's keys are texts. With one character for each byte, they keep their order. */
+    static String latin1(ByteString bytes) {
+        return bytes.toString(StandardCharsets.ISO_8859_1);
+    }
+
+    CommittedHistory<KeyValue> history() {
+        return history;
     }
 
     /** Call it when a call begins. */
@@ -74,7 +86,6 @@ final class AnswerCheck {
         }
 
         void answered(@Nullable Message request, @Nullable Message response) {
-            catchUp();
             if (request == null || response == null) {
                 return;
             }
@@ -100,12 +111,12 @@ final class AnswerCheck {
                     || watch.getFragment()
                     || watch.getKey().isEmpty()) {
                 return events.stream()
-                        .allMatch(kv -> changesAt.apply(kv.getModRevision()).contains(kv));
+                        .allMatch(kv -> history.changesAt(kv.getModRevision()).contains(kv));
             }
             long from = next;
             next = events.get(events.size() - 1).getModRevision() + 1;
             return events.equals(LongStream.range(from, next)
-                    .mapToObj(changesAt)
+                    .mapToObj(history::changesAt)
                     .flatMap(List::stream)
                     .filter(kv -> covers(watch.getKey(), watch.getRangeEnd(), kv.getKey()))
                     .filter(kv -> !watch.getFiltersList()
@@ -117,14 +128,6 @@ final class AnswerCheck {
         }
     }
 
-    private void catchUp() {
-        for (; known < lastRevision.getAsLong(); known++) {
-            for (KeyValue change : changesAt.apply(known + 1)) {
-                history.computeIfAbsent(change.getKey(), key -> new TreeMap<>()).put(known + 1, change);
-            }
-        }
-    }
-
     private boolean fits(Message request, Message response, long floorAtCall) {
         if (request instanceof RangeRequest range && response instanceof RangeResponse found) {
             long revision = found.getHeader().getRevision();
@@ -133,33 +136,31 @@ final class AnswerCheck {
         long made = Messages.made(response);
         if (request instanceof TxnRequest txn
                 && response instanceof TxnResponse done
-                && done.getSucceeded()
-                        != holdsAt(txn, made > 0 ? made - 1 : done.getHeader().getRevision())) {
+                && !takesItsBranches(txn, done, made > 0 ? made - 1 : done.getHeader().getRevision())) {
             return false;
         }
         if (made > 0) {
             return isFresh(made, floorAtCall + 1)
                     && claimed.add(made)
-                    && couldHaveMade(request, made)
-                    && putsAreAt(request, response, made);
+                    && couldHaveMade(request, made);
         }
         if (request instanceof TxnRequest txn && response instanceof TxnResponse done) {
+            long revision = done.getHeader().getRevision();
             var ops = done.getSucceeded() ? txn.getSuccessList() : txn.getFailureList();
             boolean mayBeStale = Stream.concat(txn.getSuccessList().stream(), txn.getFailureList().stream())
                     .allMatch(op -> op.getRequestRange().getSerializable());
-            return (mayBeStale || isFresh(done.getHeader().getRevision(), floorAtCall))
-                    && ops.size() == done.getResponsesCount()
+            return (mayBeStale || isFresh(revision, floorAtCall))
+                    && history.changesNothing(writes(txn, revision), revision)
                     && IntStream.range(0, ops.size())
                             .filter(i -> ops.get(i).hasRequestRange())
                             .allMatch(i -> shows(
                                     ops.get(i).getRequestRange(),
-                                    done.getResponses(i).getResponseRange(),
-                                    done.getHeader().getRevision()));
+                                    done.getResponses(i).getResponseRange(), revision));
         }
         if (request instanceof DeleteRangeRequest delete && response instanceof DeleteRangeResponse none) {
             long revision = none.getHeader().getRevision();
             return isFresh(revision, floorAtCall)
-                    && state(delete.getKey(), delete.getRangeEnd(), revision).isEmpty();
+                    && history.changesNothing(writes(delete, revision), revision);
         }
         return true;
     }
@@ -195,7 +196,7 @@ final class AnswerCheck {
 
     private boolean isFresh(long revision, long least) {
         floor = Math.max(floor, revision);
-        return revision >= least && revision <= known;
+        return revision >= least && revision <= history.lastRevision();
     }
 
     private boolean shows(RangeRequest range, RangeResponse found, long current) {
@@ -222,12 +223,8 @@ final class AnswerCheck {
     }
 
     private List<KeyValue> state(ByteString key, ByteString end, long revision) {
-        return history.tailMap(key, true).entrySet().stream()
-                .takeWhile(versions -> covers(key, end, versions.getKey()))
-                .flatMap(versions -> Stream.ofNullable(versions.getValue().floorEntry(revision)))
-                .map(Map.Entry::getValue)
-                .filter(kv -> kv.getVersion() > 0)
-                .toList();
+        String to = end.isEmpty() ? latin1(key) + '\0' : latin1(end);
+        return history.range(latin1(key), end.equals(TO_THE_END) ? null : to, revision);
     }
 
     static boolean covers(ByteString key, ByteString end, ByteString asked) {
@@ -236,70 +233,53 @@ final class AnswerCheck {
                 : KEY_ORDER.compare(asked, key) >= 0 && (end.equals(TO_THE_END) || KEY_ORDER.compare(asked, end) < 0);
     }
 
-    private boolean putsAreAt(Message request, Message response, long revision) {
-        if (request instanceof TxnRequest txn && response instanceof TxnResponse done) {
-            var ops = done.getSucceeded() ? txn.getSuccessList() : txn.getFailureList();
-            return ops.size() == done.getResponsesCount()
-                    && IntStream.range(0, ops.size())
-                            .allMatch(i -> putsAreAt(
-                                    Messages.inner(ops.get(i)),
-                                    done.getResponses(i).getResponseTxn(),
-                                    revision));
+    /** Whether the response reports the branch that each condition chooses, with an answer to each of its requests. */
+    private boolean takesItsBranches(TxnRequest txn, TxnResponse done, long before) {
+        var ops = done.getSucceeded() ? txn.getSuccessList() : txn.getFailureList();
+        return done.getSucceeded() == holdsAt(txn, before)
+                && ops.size() == done.getResponsesCount()
+                && IntStream.range(0, ops.size())
+                        .filter(i -> ops.get(i).hasRequestTxn())
+                        .allMatch(i -> takesItsBranches(
+                                ops.get(i).getRequestTxn(), done.getResponses(i).getResponseTxn(), before));
+    }
+
+    private boolean couldHaveMade(Message request, long revision) {
+        return history.couldHaveMade(writes(request, revision - 1), revision);
+    }
+
+    /** Returns the puts and the deletes of single keys that the request comes to, on the keys of that revision. */
+    private List<Action.Change> writes(Message request, long revision) {
+        List<Action.Change> writes = new ArrayList<>();
+        addWrites(request, revision, writes);
+        return writes;
+    }
+
+    /** As in etcd, nested transactions too choose their branches before anything is changed. */
+    private void addWrites(Message request, long revision, List<Action.Change> writes) {
+        if (request instanceof TxnRequest txn) {
+            var ops = holdsAt(txn, revision) ? txn.getSuccessList() : txn.getFailureList();
+            ops.forEach(op -> addWrites(Messages.inner(op), revision, writes));
+        } else if (request instanceof PutRequest put) {
+            String key = latin1(put.getKey());
+            boolean keepsValue = put.getIgnoreValue() && !writes.contains(new Action.Delete(key));
+            KeyValue kept = keepsValue ? history.get(key, revision) : null;
+            writes.add(new Action.Put(key, latin1(kept == null ? put.getValue() : kept.getValue())));
+        } else if (request instanceof DeleteRangeRequest delete) {
+            SortedSet<String> keys = new TreeSet<>();
+            state(delete.getKey(), delete.getRangeEnd(), revision).forEach(kv -> keys.add(latin1(kv.getKey())));
+            // It also deletes what its own transaction has put.
+            writes.stream()
+                    .map(Action.Change::key)
+                    .filter(key -> covers(delete.getKey(), delete.getRangeEnd(), ByteString.copyFrom(key, StandardCharsets.ISO_8859_1)))
+                    .forEach(keys::add);
+            keys.forEach(key -> writes.add(new Action.Delete(key)));
         }
-        return !(request instanceof PutRequest)
-                || changesAt.apply(revision).stream().anyMatch(change -> makes(request, change));
-    }
-
-    /** Whether the request asks for every change of that revision. */
-    private boolean couldHaveMade(@Nullable Message request, long revision) {
-        return changesAt.apply(revision).stream()
-                .allMatch(change -> Messages.writes(request).anyMatch(write -> makes(write, change)));
-    }
-
-    private static boolean makes(Message write, KeyValue change) {
-        if (write instanceof DeleteRangeRequest delete) {
-            return change.getVersion() == 0 && covers(delete.getKey(), delete.getRangeEnd(), change.getKey());
-        }
-        return write instanceof PutRequest put
-                && change.getVersion() > 0
-                && put.getKey().equals(change.getKey())
-                && (put.getIgnoreValue() || put.getValue().equals(change.getValue()));
-    }
-
-    /** None for revision 0. */
-    List<KeyValue> changesAt(long revision) {
-        return revision == 0 ? List.of() : changesAt.apply(revision);
-    }
-
-    Stream<KeyValue> changesAfter(long revision) {
-        return LongStream.rangeClosed(revision + 1, lastRevision.getAsLong())
-                .mapToObj(changesAt)
-                .flatMap(List::stream);
-    }
-
-    /** The key's next change. */
-    @Nullable
-    KeyValue after(ByteString key, long revision) {
-        Map.Entry<Long, KeyValue> next = versions(key).higherEntry(revision);
-        return next == null ? null : next.getValue();
-    }
-
-    /** The key's last put up to that revision, if any. */
-    List<KeyValue> lastPut(ByteString key, long revision) {
-        return versions(key).headMap(revision, true).descendingMap().values().stream()
-                .filter(kv -> kv.getVersion() > 0)
-                .limit(1)
-                .toList();
-    }
-
-    private NavigableMap<Long, KeyValue> versions(ByteString key) {
-        catchUp();
-        return history.getOrDefault(key, Collections.emptyNavigableMap());
     }
 
     /** The first revision after this one that the request could have made and that no answer accounts for; 0 = none. */
-    long unclaimedAfter(long revision, @Nullable Message request) {
-        return LongStream.rangeClosed(revision + 1, lastRevision.getAsLong())
+    long unclaimedAfter(long revision, Message request) {
+        return LongStream.rangeClosed(revision + 1, history.lastRevision())
                 .filter(each -> !claimed.contains(each) && couldHaveMade(request, each))
                 .findFirst()
                 .orElse(0);

@@ -256,7 +256,7 @@ final class CallStory {
         if (revision == 0) {
             return line;
         }
-        List<KeyValue> changes = answers.changesAt(revision);
+        List<KeyValue> changes = answers.history().changesAt(revision);
         Line write = line.about(revision, changes);
         // etcd itself refuses a put whose lease has ended.
         if (changes.stream().allMatch(change -> change.getLease() == 0)) {

@@ -11,6 +11,7 @@ import dev.akkad.machine.wire.pb.v3electionpb.ResignRequest;
 import dev.akkad.machine.wire.pb.v3lockpb.LockResponse;
 import dev.akkad.machine.wire.pb.v3lockpb.UnlockRequest;
 import dev.akkad.sim.SimulatedCluster;
+import dev.akkad.sim.check.CommittedHistory;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -51,7 +52,7 @@ final class LeasedKeys {
 
         /** 0 if it is still there, or was overwritten. */
         long deletedAt() {
-            KeyValue next = history.after(entry.getKey(), entry.getModRevision());
+            KeyValue next = history.after(AnswerCheck.latin1(entry.getKey()), entry.getModRevision());
             return next != null && next.getVersion() == 0 ? next.getModRevision() : 0;
         }
 
@@ -79,7 +80,7 @@ final class LeasedKeys {
     }
 
     private final SimulatedCluster cluster;
-    private final AnswerCheck history;
+    private final CommittedHistory<KeyValue> history;
     private final Map<KeyValue, Hold> all = new LinkedHashMap<>();
     private final Map<String, List<Hold>> held = new HashMap<>();
     /** The writes of all processes, by the last revision when they reached a member. */
@@ -88,7 +89,7 @@ final class LeasedKeys {
     /** When renewals were sent, by lease. */
     private final Map<Long, NavigableSet<Long>> renewals = new HashMap<>();
 
-    LeasedKeys(SimulatedCluster cluster, AnswerCheck history) {
+    LeasedKeys(SimulatedCluster cluster, CommittedHistory<KeyValue> history) {
         this.cluster = cluster;
         this.history = history;
     }
@@ -133,14 +134,14 @@ final class LeasedKeys {
 
     private List<KeyValue> written(Message request, Message response) {
         if (response instanceof LockResponse lock) {
-            return history.lastPut(lock.getKey(), lock.getHeader().getRevision());
+            return history.lastPut(AnswerCheck.latin1(lock.getKey()), lock.getHeader().getRevision());
         }
         if (response instanceof CampaignResponse won) {
-            return history.lastPut(won.getLeader().getKey(), won.getHeader().getRevision());
+            return history.lastPut(AnswerCheck.latin1(won.getLeader().getKey()), won.getHeader().getRevision());
         }
         if (request instanceof ProclaimRequest proclaim && response instanceof ProclaimResponse done) {
             return history.lastPut(
-                    proclaim.getLeader().getKey(), done.getHeader().getRevision());
+                    AnswerCheck.latin1(proclaim.getLeader().getKey()), done.getHeader().getRevision());
         }
         return history.changesAt(Messages.made(response));
     }

@@ -40,8 +40,8 @@ final class Story {
         this.cluster = cluster;
         this.answers = answers;
         this.sites = sites;
-        this.leasedKeys = new LeasedKeys(cluster, answers);
-        this.watchGaps = new WatchGaps(answers);
+        this.leasedKeys = new LeasedKeys(cluster, answers.history());
+        this.watchGaps = new WatchGaps(answers.history());
     }
 
     /** A fault of a process. @param nanos how long it lasts; 0 if that is not known */

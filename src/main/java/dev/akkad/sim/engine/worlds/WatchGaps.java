@@ -8,6 +8,7 @@ import dev.akkad.machine.wire.pb.etcdserverpb.WatchCreateRequest;
 import dev.akkad.machine.wire.pb.etcdserverpb.WatchRequest;
 import dev.akkad.machine.wire.pb.etcdserverpb.WatchResponse;
 import dev.akkad.machine.wire.pb.mvccpb.KeyValue;
+import dev.akkad.sim.check.CommittedHistory;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,10 +17,10 @@ import java.util.Map;
 final class WatchGaps {
     private record View(String process, ByteString key, ByteString end) {}
 
-    private final AnswerCheck history;
+    private final CommittedHistory<KeyValue> history;
     private final Map<View, Long> seenUpTo = new HashMap<>();
 
-    WatchGaps(AnswerCheck history) {
+    WatchGaps(CommittedHistory<KeyValue> history) {
         this.history = history;
     }
 

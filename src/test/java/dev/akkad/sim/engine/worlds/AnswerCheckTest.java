@@ -154,4 +154,41 @@ final class AnswerCheckTest {
         assertThat(puts("b", 3, 0)).isTrue();
         assertThat(check.unclaimedAfter(1, put("b"))).isZero();
     }
+
+    @Test
+    void aTransactionThatChangesNothingHadNothingToDelete() {
+        TxnRequest.Builder txn = TxnRequest.newBuilder();
+        txn.addSuccessBuilder().getRequestDeleteRangeBuilder().setKey(KEY);
+        TxnResponse.Builder done = TxnResponse.newBuilder().setSucceeded(true);
+        done.addResponsesBuilder().getResponseDeleteRangeBuilder();
+
+        assertThat(passes("KV/Txn", txn.build(), done.setHeader(header(1)), 0)).isTrue();
+        assertThat(passes("KV/Txn", txn.build(), done.setHeader(header(2)), 0)).isFalse();
+    }
+
+    @Test
+    void aPutThatIgnoresItsValueKeepsTheOldOne() {
+        assertThat(check.unclaimedAfter(2, put("").toBuilder().setIgnoreValue(true).build())).isZero();
+        AnswerCheck ofKept = withThirdRevision(at(2).toBuilder().setModRevision(3).setVersion(2).build());
+        assertThat(ofKept.unclaimedAfter(2, put("").toBuilder().setIgnoreValue(true).build())).isEqualTo(3);
+    }
+
+    @Test
+    void aDeleteSeesWhatItsTransactionHasChanged() {
+        ByteString other = ByteString.copyFrom(new byte[] {(byte) 0xff});
+        TxnRequest.Builder txn = TxnRequest.newBuilder();
+        txn.addSuccessBuilder().setRequestPut(put("v").toBuilder().setKey(other));
+        txn.addSuccessBuilder().getRequestDeleteRangeBuilder().setKey(KEY);
+        txn.addSuccessBuilder().getRequestDeleteRangeBuilder().setKey(KEY).setRangeEnd(ByteString.copyFrom(new byte[1]));
+        KeyValue written = KeyValue.newBuilder().setKey(other).setValue(ByteString.copyFromUtf8("v")).setVersion(1).build();
+        KeyValue deleted = KeyValue.newBuilder().setKey(KEY).build();
+        KeyValue otherDeleted = KeyValue.newBuilder().setKey(other).build();
+
+        assertThat(withThirdRevision(written, deleted, otherDeleted).unclaimedAfter(2, txn.build())).isEqualTo(3);
+        assertThat(withThirdRevision(written, deleted).unclaimedAfter(2, txn.build())).isZero();
+    }
+
+    private AnswerCheck withThirdRevision(KeyValue... changes) {
+        return new AnswerCheck(() -> 3, revision -> revision == 2 ? List.of(at(2)) : List.of(changes), violations::add);
+    }
 }
