@@ -8,11 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.yaml.snakeyaml.nodes.MappingNode;
-import org.yaml.snakeyaml.nodes.Node;
-import org.yaml.snakeyaml.nodes.ScalarNode;
 
 /** {@code --backup-file} and {@code --backup-member}.
  *
@@ -40,20 +36,11 @@ public record BackupLocation(Path file, String member) {
      */
     static Duration firstReportWithin(Path file) {
         try {
-            return YamlText.documents(Files.readAllBytes(file), 1).stream()
-                    .flatMap(document -> document instanceof MappingNode map ? map.getValue().stream() : Stream.empty())
-                    .filter(entry -> text(entry.getKeyNode()).equalsIgnoreCase("stale-after"))
-                    .map(entry -> GoDuration.parse(text(entry.getValueNode())))
-                    .filter(given -> given.toMillis() > 0 && given.compareTo(STALE_AFTER) < 0)
-                    .findFirst()
-                    .orElse(STALE_AFTER);
+            Duration given = GoDuration.parse(YamlText.settings(Files.readAllBytes(file)).getOrDefault("stale-after", "0"));
+            return given.toMillis() > 0 && given.compareTo(STALE_AFTER) < 0 ? given : STALE_AFTER;
         } catch (IOException | IllegalArgumentException e) {
             return STALE_AFTER;
         }
-    }
-
-    private static String text(Node node) {
-        return node instanceof ScalarNode scalar ? scalar.getValue() : "";
     }
 
     public boolean isReadBy(String name) {

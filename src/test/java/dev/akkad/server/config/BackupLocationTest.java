@@ -23,7 +23,8 @@ final class BackupLocationTest {
             stale-after: 25h              | PT15M
             stale-after: 0                | PT15M
             stale-after: soon             | PT15M
-            stale-after: [1s]             | PT15M
+            stale-after: [1s]             | PT1S
+            stale-after: {s: 1}           | PT15M
             [stale-after                  | PT15M
             just text                     | PT15M
             """)

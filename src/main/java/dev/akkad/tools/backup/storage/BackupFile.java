@@ -7,17 +7,9 @@ import dev.akkad.tools.parser.Values;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import org.yaml.snakeyaml.nodes.MappingNode;
-import org.yaml.snakeyaml.nodes.Node;
-import org.yaml.snakeyaml.nodes.NodeTuple;
-import org.yaml.snakeyaml.nodes.ScalarNode;
-import org.yaml.snakeyaml.nodes.SequenceNode;
 
 /**
  * A YAML file that stands for a target. It has the key {@code target}, and flags of {@code akkadctl backup run}. Its
@@ -41,25 +33,12 @@ public record BackupFile(Path file, String target, Map<String, String> flags) {
     }
 
     public static BackupFile read(Path file) throws Failure, IOException {
-        Map<String, String> flags = new LinkedHashMap<>();
+        Map<String, String> flags;
         try {
-            for (Node document : YamlText.documents(Files.readAllBytes(file), 1)) {
-                if (document instanceof MappingNode map) {
-                    for (NodeTuple entry : map.getValue()) {
-                        String key = text(entry.getKeyNode()).toLowerCase(Locale.ROOT);
-                        String value = text(entry.getValueNode());
-                        boolean isPath = !value.isEmpty()
-                                && (PATHS.contains(key) || key.equals("target") && !value.contains(":/"));
-                        flags.put(
-                                key,
-                                isPath
-                                        ? file.toAbsolutePath()
-                                                .resolveSibling(TypedPaths.of(value))
-                                                .toString()
-                                        : value);
-                    }
-                }
-            }
+            flags = YamlText.settings(Files.readAllBytes(file));
+            flags.replaceAll((key, value) -> isPath(key, value)
+                    ? file.toAbsolutePath().resolveSibling(TypedPaths.of(value)).toString()
+                    : value);
         } catch (IllegalArgumentException e) {
             throw Failure.arguments(file + ": " + e.getMessage());
         }
@@ -70,13 +49,8 @@ public record BackupFile(Path file, String target, Map<String, String> flags) {
         return new BackupFile(file, target, flags);
     }
 
-    private static String text(Node node) {
-        if (node instanceof SequenceNode list && list.getValue().stream().allMatch(ScalarNode.class::isInstance)) {
-            return list.getValue().stream().map(BackupFile::text).collect(Collectors.joining(","));
-        } else if (node instanceof ScalarNode scalar) {
-            return scalar.getValue();
-        }
-        throw new IllegalArgumentException(YamlText.line(node) + "expected a value or a list");
+    private static boolean isPath(String key, String value) {
+        return !value.isEmpty() && (PATHS.contains(key) || key.equals("target") && !value.contains(":/"));
     }
 
     /** Sets the chosen flags, unless the command line has. */
