@@ -520,6 +520,11 @@ public final class Machine {
         return backup.get();
     }
 
+    /** Whether it has applied an entry of that term or a later one, and all entries up to that index. */
+    public boolean hasApplied(long term, long index) {
+        return appliedTerm >= term && appliedIndex >= index;
+    }
+
     public long appliedTerm() {
         return appliedTerm;
     }

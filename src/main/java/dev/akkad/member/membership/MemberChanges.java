@@ -99,7 +99,7 @@ public final class MemberChanges {
 
     /** Whether every change of users and roles that was acknowledged before the request is applied here. */
     private static boolean knowsPermissions(Machine machine, Raft raft, Waiting request) {
-        return machine.appliedTerm() == raft.term() && machine.appliedIndex() >= request.committed();
+        return machine.hasApplied(raft.term(), request.committed());
     }
 
     private static Principal caller(Machine machine, Waiting request) {

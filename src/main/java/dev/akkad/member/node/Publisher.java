@@ -185,7 +185,7 @@ final class Publisher {
             return false;
         }
         committedAtFirst = Math.min(committedAtFirst, view.committed());
-        return machine.appliedTerm() >= view.term() && machine.appliedIndex() >= committedAtFirst;
+        return machine.hasApplied(view.term(), committedAtFirst);
     }
 
     private void logVersionChange(Machine machine) {
