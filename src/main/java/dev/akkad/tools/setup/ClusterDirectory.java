@@ -401,8 +401,7 @@ public final class ClusterDirectory implements Closeable {
 
     public Outcome commit() throws IOException {
         String first = before.memberFolders().get(0);
-        boolean isAdopted = layout.memberFolders().stream()
-                .anyMatch(folder -> draft.exists(folder + Folders.ORIGINAL + MemberFile.NAME));
+        boolean isAdopted = Migration.hasOriginals(draft, layout);
         folders.updateAll(before, layout, certificates.save(first));
         List<String> changed =
                 layout.memberFolders().stream().filter(draft::hasChanged).toList();

@@ -23,9 +23,6 @@ final class Folders {
     /** In a member's folder: when it last changed, so that {@code install} can refuse an old copy. */
     static final String STAMP = ".updated";
 
-    /** In a member's folder: records of what it held under release 0.2.0, whose {@code install} kept none. */
-    static final String ORIGINAL = ".original/";
-
     private static final Pattern ENDPOINTS = Pattern.compile("(?m)^export ETCDCTL_ENDPOINTS=['\"]?([^'\"\\s]*)['\"]?");
     private static final String ENV = """
             # Read this with: . ./env

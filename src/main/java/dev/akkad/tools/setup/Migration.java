@@ -14,6 +14,9 @@ import java.util.stream.Stream;
  * changes anything, so that no other class must know that release. It also replaces such files if they are lost.
  */
 record Migration(Draft draft, Folders folders, Layout layout, Consumer<String> report) {
+    /** In a member's folder: records of what it held under release 0.2.0, whose {@code install} kept none. */
+    private static final String ORIGINAL = ".original/";
+
     private static final String BACKUP_DROP_IN = """
             [Unit]
             RequiresMountsFor=%s
@@ -38,6 +41,11 @@ record Migration(Draft draft, Folders folders, Layout layout, Consumer<String> r
             folders.settings.overlay(settings);
             folders.backup.overlay(backup);
         }
+    }
+
+    /** Whether a member's folder still records what it held under that release, on which its member may be running. */
+    static boolean hasOriginals(Draft draft, Layout layout) {
+        return layout.memberFolders().stream().anyMatch(folder -> draft.exists(folder + ORIGINAL + MemberFile.NAME));
     }
 
     private void writeUsualSettings() throws IOException {
@@ -74,7 +82,7 @@ record Migration(Draft draft, Folders folders, Layout layout, Consumer<String> r
     private void presumeRecords() throws IOException {
         for (String folder : layout.memberFolders()) {
             if (!draft.exists(folder + Folders.STAMP)) {
-                new Updater(draft, folder, folder + Folders.ORIGINAL, report).presume(MemberFolder.read(draft, folder));
+                new Updater(draft, folder, folder + ORIGINAL, report).presume(MemberFolder.read(draft, folder));
             }
             if (!folders.updater(folder).hasRecords()) {
                 presume(folder, folders.ofMember(layout, folder));
@@ -137,12 +145,12 @@ record Migration(Draft draft, Folders folders, Layout layout, Consumer<String> r
         /** That release has copied what the folder held then, and has started the services. */
         void run(Contents wanted, String name, boolean runsBackup) throws IOException {
             Contents original = new Contents();
-            for (String file : folder.filesIn(Folders.ORIGINAL)) {
+            for (String file : folder.filesIn(ORIGINAL)) {
                 if (file.equals(MemberFile.NAME) || file.equals(BackupPlan.NAME)) {
-                    SettingsText text = SettingsText.read(folder, Folders.ORIGINAL + file);
+                    SettingsText text = SettingsText.read(folder, ORIGINAL + file);
                     original.settings().put(file, file.equals(MemberFile.NAME) ? Installation.forHost(text) : text);
                 } else {
-                    host.write(Installation.WRITTEN + file, folder.read(Folders.ORIGINAL + file));
+                    host.write(Installation.WRITTEN + file, folder.read(ORIGINAL + file));
                 }
             }
             if (original.settings().isEmpty()) {
