@@ -6,7 +6,7 @@ import dev.akkad.base.ProtoWriter;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Request.AlarmType;
 import dev.akkad.machine.request.Response.AlarmMember;
-import dev.akkad.machine.storage.MachineStore;
+import dev.akkad.machine.storage.HashedStore;
 import dev.akkad.machine.storage.MachineStore.Bucket;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,10 +21,10 @@ final class Alarms {
     private static final Comparator<AlarmMember> ORDER =
             Comparator.comparing(AlarmMember::type).thenComparing(AlarmMember::memberId, Long::compareUnsigned);
 
-    private final MachineStore store;
+    private final HashedStore store;
     private volatile List<AlarmMember> active;
 
-    Alarms(MachineStore store) {
+    Alarms(HashedStore store) {
         this.store = store;
         List<AlarmMember> stored = new ArrayList<>();
         store.scan(Bucket.ALARM, (key, value) -> stored.add(decode(key)));

@@ -11,7 +11,7 @@ import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
-import dev.akkad.machine.storage.MachineStore;
+import dev.akkad.machine.storage.HashedStore;
 import dev.akkad.machine.storage.MachineStore.Bucket;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -26,19 +26,19 @@ final class AuthApplier {
     private static final Bytes ENABLED = Bytes.utf8("authEnabled");
     private static final Bytes REVISION = Bytes.utf8("authRevision");
 
-    private final MachineStore store;
+    private final HashedStore store;
     private final Keyspace keyspace;
     private volatile Accounts accounts;
     private long index;
     private List<AuthChange> changes = new ArrayList<>();
 
-    AuthApplier(MachineStore store, Keyspace keyspace) {
+    AuthApplier(HashedStore store, Keyspace keyspace) {
         this.store = store;
         this.keyspace = keyspace;
         this.accounts = load(store);
     }
 
-    private static Accounts load(MachineStore store) {
+    private static Accounts load(HashedStore store) {
         List<User> users = new ArrayList<>();
         store.scan(Bucket.AUTH_USERS, (name, encoded) -> users.add(User.decode(encoded)));
         List<Role> roles = new ArrayList<>();

@@ -9,21 +9,21 @@ import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
 import dev.akkad.machine.request.StandbyRequest;
-import dev.akkad.machine.storage.MachineStore;
+import dev.akkad.machine.storage.HashedStore;
 import dev.akkad.machine.storage.MachineStore.Bucket;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Grants and revokes leases, and keeps them in the store. */
 final class LeaseApplier {
-    private final MachineStore store;
+    private final HashedStore store;
     private final Keyspace keyspace;
     private final Leases leases;
     private final KvApplier kv;
     private final LeaseCheckpoints checkpoints;
     private List<LeaseChange> changes = new ArrayList<>();
 
-    LeaseApplier(MachineStore store, Keyspace keyspace, Leases leases, KvApplier kv, LeaseCheckpoints checkpoints) {
+    LeaseApplier(HashedStore store, Keyspace keyspace, Leases leases, KvApplier kv, LeaseCheckpoints checkpoints) {
         this.store = store;
         this.keyspace = keyspace;
         this.leases = leases;

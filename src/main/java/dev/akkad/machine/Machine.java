@@ -92,7 +92,7 @@ public final class Machine {
 
         this.compactions = new CompactionRecords(store);
         this.keyspace = new BoundedLoad(store, settings.heapBytesMax()).load(compactions.load(), leases);
-        MachineStore records = HashedStore.over(store, stateHashes);
+        HashedStore records = HashedStore.over(store, stateHashes);
         this.alarms = new Alarms(records);
         this.members = new Members(records, settings.learnersMax());
         this.kv = new KvApplier(keyspace, leases);

@@ -10,7 +10,7 @@ import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.machine.request.NewerProtocolException;
 import dev.akkad.machine.request.Protocol;
 import dev.akkad.machine.request.Request;
-import dev.akkad.machine.storage.MachineStore;
+import dev.akkad.machine.storage.HashedStore;
 import dev.akkad.machine.storage.MachineStore.Bucket;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -27,7 +27,7 @@ final class Members {
     private static final Bytes REMOVED = Bytes.utf8("removed");
     private static final Comparator<MemberRecord> BY_ID = Comparator.comparing(MemberRecord::id, Long::compareUnsigned);
 
-    private final MachineStore store;
+    private final HashedStore store;
     private final int learnersMax;
     private volatile List<MemberRecord> members;
     private volatile SortedSet<Long> removed;
@@ -35,7 +35,7 @@ final class Members {
     private volatile @Nullable Downgrade downgrade;
     private volatile Protocol protocol;
 
-    Members(MachineStore store, int learnersMax) {
+    Members(HashedStore store, int learnersMax) {
         this.store = store;
         this.learnersMax = learnersMax;
         List<MemberRecord> stored = new ArrayList<>();
