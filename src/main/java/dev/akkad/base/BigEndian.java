@@ -1,6 +1,6 @@
 package dev.akkad.base;
 
-/** Reads numbers from arrays with plain shifts, because a start reads millions before its code is optimized. */
+/** Reads and writes numbers with plain shifts, because a start reads millions before its code is optimized. */
 public final class BigEndian {
     private BigEndian() {}
 
@@ -10,5 +10,17 @@ public final class BigEndian {
 
     public static long longAt(byte[] bytes, int at) {
         return (long) intAt(bytes, at) << Integer.SIZE | intAt(bytes, at + Integer.BYTES) & 0xffff_ffffL;
+    }
+
+    public static void putLong(byte[] bytes, int at, long number) {
+        for (int i = 0; i < Long.BYTES; i++) {
+            bytes[at + i] = (byte) (number >>> (56 - 8 * i));
+        }
+    }
+
+    public static byte[] of(long number) {
+        byte[] bytes = new byte[Long.BYTES];
+        putLong(bytes, 0, number);
+        return bytes;
     }
 }

@@ -93,6 +93,16 @@ public final class Bytes implements Comparable<Bytes> {
         return wrap(longer);
     }
 
+    /** The range end for the keys with this prefix, as etcd writes it: one zero byte if no key follows them. */
+    public Bytes prefixEnd() {
+        byte[] end = toByteArray();
+        int last = end.length - 1;
+        while (last >= 0 && ++end[last] == 0) {
+            last--;
+        }
+        return last < 0 ? of(0) : wrap(Arrays.copyOf(end, last + 1));
+    }
+
     public byte[] toByteArray() {
         return Arrays.copyOfRange(array, offset, end());
     }

@@ -1,5 +1,6 @@
 package dev.akkad.machine;
 
+import dev.akkad.base.BigEndian;
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.auth.Accounts;
 import dev.akkad.machine.auth.Permission;
@@ -104,7 +105,7 @@ final class AuthApplier {
         source.users().forEach(this::stored);
         source.roles().forEach(role -> store.put(Bucket.AUTH_ROLES, Bytes.utf8(role.name()), role.encode()));
         store.put(Bucket.AUTH, ENABLED, Bytes.of(source.isEnabled() ? 1 : 0));
-        store.put(Bucket.AUTH, REVISION, bigEndian(source.revision()));
+        store.put(Bucket.AUTH, REVISION, Bytes.wrap(BigEndian.of(source.revision())));
         accounts = source;
         changes.add(new AuthChange.RightsChanged());
     }
@@ -277,18 +278,10 @@ final class AuthApplier {
     /** Every change increments the auth revision, so that callers authorized earlier are checked again. */
     private Outcome changed(Accounts changed) {
         long revision = accounts.revision() + 1;
-        store.put(Bucket.AUTH, REVISION, bigEndian(revision));
+        store.put(Bucket.AUTH, REVISION, Bytes.wrap(BigEndian.of(revision)));
         accounts = changed.at(revision);
         changes.add(new AuthChange.RightsChanged());
         return done();
-    }
-
-    private static Bytes bigEndian(long number) {
-        byte[] bytes = new byte[Long.BYTES];
-        for (int i = 0; i < Long.BYTES; i++) {
-            bytes[i] = (byte) (number >>> (Long.SIZE - Byte.SIZE * (i + 1)));
-        }
-        return Bytes.wrap(bytes);
     }
 
     private static long number(Bytes bigEndian) {

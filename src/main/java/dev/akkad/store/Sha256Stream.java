@@ -1,5 +1,6 @@
 package dev.akkad.store;
 
+import dev.akkad.store.level.Checksums;
 import java.io.OutputStream;
 import java.security.MessageDigest;
 
@@ -8,7 +9,7 @@ public final class Sha256Stream extends OutputStream {
     /** The JVM uses its multi-block intrinsic only after thousands of calls, however long each is. */
     private static final int UPDATE_BYTES = 2048;
 
-    private final MessageDigest sha = SnapshotFile.sha256();
+    private final MessageDigest sha = Checksums.sha256();
 
     @Override
     public void write(int value) {

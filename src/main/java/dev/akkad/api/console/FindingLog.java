@@ -2,6 +2,7 @@ package dev.akkad.api.console;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.akkad.base.EnumNames;
 import dev.akkad.member.health.verdict.ClusterView;
 import dev.akkad.member.health.verdict.Finding;
 import dev.akkad.member.health.verdict.MemberView;
@@ -30,8 +31,8 @@ final class FindingLog {
         ArrayNode all = line.putArray("findings");
         for (Finding finding : findings) {
             ObjectNode to = all.addObject()
-                    .put("kind", Json.text(finding.kind()))
-                    .put("severity", Json.text(finding.kind().severity))
+                    .put("kind", EnumNames.of(finding.kind()))
+                    .put("severity", EnumNames.of(finding.kind().severity))
                     .put("title", finding.kind().title)
                     .put("headline", finding.headline())
                     .put("since", since.get(finding.kind()));

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.akkad.base.Bytes;
 import java.util.Arrays;
 import java.util.Base64;
-import java.util.Locale;
 
 /** How the page writes what JSON has no type for. */
 final class Json {
@@ -19,11 +18,6 @@ final class Json {
 
     static ObjectNode object() {
         return JsonNodeFactory.instance.objectNode();
-    }
-
-    /** {@code no-majority}. */
-    static String text(Enum<?> constant) {
-        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     /** In base64url, as in addresses. A cut splits no character, or the beginning of a text would not be UTF-8. */

@@ -2,6 +2,7 @@ package dev.akkad.api.console;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.akkad.base.EnumNames;
 import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.health.verdict.ClusterView;
 import dev.akkad.member.health.verdict.Finding;
@@ -78,7 +79,7 @@ final class Recorder {
         if (samples.size() == SAMPLES_MAX) {
             samples.remove();
         }
-        samples.add(Sample.of(view, isStarting ? "starting" : Json.text(worst.severity)));
+        samples.add(Sample.of(view, isStarting ? "starting" : EnumNames.of(worst.severity)));
         news = events.after(lastEvent).stream().limit(EVENTS_IN_A_LINE_MAX).toList();
         lastEvent = news.isEmpty() ? lastEvent : news.get(news.size() - 1).number();
     }
@@ -131,7 +132,7 @@ final class Recorder {
         some.forEach(each -> each.write(rows.addArray()));
         ArrayNode noted = line.putArray("events");
         happened.forEach(
-                each -> noted.addArray().add(each.at()).add(each.text()).add(Json.text(each.kind())));
+                each -> noted.addArray().add(each.at()).add(each.text()).add(EnumNames.of(each.kind())));
         return line;
     }
 }

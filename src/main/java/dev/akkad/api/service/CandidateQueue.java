@@ -9,6 +9,7 @@ import dev.akkad.machine.request.Request.RangeOptions;
 import dev.akkad.machine.request.Request.RevisionFilter;
 import dev.akkad.machine.request.Request.SortOrder;
 import dev.akkad.machine.request.Request.SortTarget;
+import dev.akkad.machine.wire.ByteStrings;
 import java.util.List;
 
 /**
@@ -25,16 +26,12 @@ record CandidateQueue(KeyRange keys) {
     private static final int HEX = 16;
 
     static CandidateQueue named(ByteString name) {
-        return new CandidateQueue(new KeyRange(bytes(name.concat(SEPARATOR)), bytes(name.concat(AFTER_SEPARATOR))));
-    }
-
-    private static Bytes bytes(ByteString string) {
-        return Bytes.wrap(string.toByteArray());
+        return new CandidateQueue(new KeyRange(ByteStrings.bytes(name.concat(SEPARATOR)), ByteStrings.bytes(name.concat(AFTER_SEPARATOR))));
     }
 
     Bytes seat(long lease) {
         ByteString prefix = ByteString.copyFrom(keys.key().unsafeArray());
-        return bytes(prefix.concat(ByteString.copyFromUtf8(Long.toString(lease, HEX))));
+        return ByteStrings.bytes(prefix.concat(ByteString.copyFromUtf8(Long.toString(lease, HEX))));
     }
 
     /** Creates the seat if absent. Returns the put or the existing seat, and the oldest seat. */

@@ -6,6 +6,7 @@ import dev.akkad.api.call.GrpcCall;
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
+import dev.akkad.machine.wire.ByteStrings;
 import dev.akkad.machine.wire.GrpcError;
 import dev.akkad.machine.wire.GrpcErrors;
 import dev.akkad.machine.wire.KeyValues;
@@ -31,7 +32,7 @@ public final class ElectionCalls {
                 CandidateQueue.named(request.getName()),
                 QueueSeat.Kind.ELECTION,
                 request.getLease(),
-                bytes(request.getValue()));
+                ByteStrings.bytes(request.getValue()));
         QueueSeat seat = QueueSeat.take(call, candidacy, new Candidate(call, request.getName()));
         call.onEnd(seat::leave);
     }
@@ -64,18 +65,18 @@ public final class ElectionCalls {
         if (!request.hasLeader()) {
             call.fail(GrpcErrors.LEADER_FIELD_MISSING);
         } else if (leader.getLease() != 0) {
-            proclaim(call, leader, bytes(request.getValue()), leader.getLease());
+            proclaim(call, leader, ByteStrings.bytes(request.getValue()), leader.getLease());
         } else {
             InnerCalls.submit(
                     call,
                     new Request.LeaseGrant(0, FRESH_LEASE_TTL_SECONDS),
                     Response.LeaseGrant.class,
-                    granted -> proclaim(call, leader, bytes(request.getValue()), granted.id()));
+                    granted -> proclaim(call, leader, ByteStrings.bytes(request.getValue()), granted.id()));
         }
     }
 
     private static void proclaim(GrpcCall call, LeaderKey leader, Bytes value, long lease) {
-        Bytes seat = bytes(leader.getKey());
+        Bytes seat = ByteStrings.bytes(leader.getKey());
         Request.Op put = CandidateQueue.put(seat, value, lease);
         InnerCalls.submit(call, CandidateQueue.ifSeated(seat, leader.getRev(), put), Response.Txn.class, answer -> {
             if (answer.succeeded()) {
@@ -109,7 +110,7 @@ public final class ElectionCalls {
             call.fail(GrpcErrors.LEADER_FIELD_MISSING);
             return;
         }
-        Bytes seat = bytes(request.getLeader().getKey());
+        Bytes seat = ByteStrings.bytes(request.getLeader().getKey());
         InnerCalls.submit(
                 call,
                 CandidateQueue.ifSeated(seat, request.getLeader().getRev(), CandidateQueue.delete(seat)),
@@ -117,9 +118,5 @@ public final class ElectionCalls {
                 answer -> call.complete(ResignResponse.newBuilder()
                         .setHeader(Origins.of(call).header(answer.revision()))
                         .build()));
-    }
-
-    private static Bytes bytes(ByteString string) {
-        return Bytes.wrap(string.toByteArray());
     }
 }

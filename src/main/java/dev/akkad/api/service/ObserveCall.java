@@ -4,7 +4,6 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.akkad.api.call.GrpcCall;
 import dev.akkad.api.limit.ClientLimits;
 import dev.akkad.api.limit.Demand;
-import dev.akkad.base.Bytes;
 import dev.akkad.base.heap.WatchMemory;
 import dev.akkad.machine.mvcc.Event;
 import dev.akkad.machine.mvcc.KeyRange;
@@ -99,7 +98,7 @@ public final class ObserveCall implements LoopWatch.Watcher {
 
     private void onLeader(KeyValue leader) {
         // A read after a broken watch may find the leader that was already sent.
-        if (!withoutValue(leader).equals(lastSent)) {
+        if (!leader.withoutValue().equals(lastSent)) {
             send(leader, response(leader, sentRevision));
         }
         follow(LoopWatch.changes(KeyRange.single(leader.key()), sentRevision + 1));
@@ -148,12 +147,8 @@ public final class ObserveCall implements LoopWatch.Watcher {
     }
 
     private void send(KeyValue leader, LeaderResponse response) {
-        lastSent = withoutValue(leader);
+        lastSent = leader.withoutValue();
         call.send(response);
-    }
-
-    private static KeyValue withoutValue(KeyValue kv) {
-        return new KeyValue(kv.key(), kv.createRevision(), kv.modRevision(), kv.version(), Bytes.EMPTY, kv.lease());
     }
 
     private void closeWatch() {

@@ -1,5 +1,6 @@
 package dev.akkad.api.service;
 
+import dev.akkad.base.EnumNames;
 import dev.akkad.machine.lineage.Lineage;
 import dev.akkad.machine.wire.pb.verdictpb.VerdictResponse;
 import dev.akkad.member.health.verdict.ClusterView;
@@ -8,7 +9,6 @@ import dev.akkad.member.health.verdict.MemberView;
 import dev.akkad.member.health.verdict.Verdicts;
 import dev.akkad.member.peer.codec.MemberReport;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
 /** A verdict as protobuf. */
@@ -41,8 +41,8 @@ final class VerdictMessages {
 
     private static VerdictResponse.Finding.Builder finding(Finding finding) {
         VerdictResponse.Finding.Builder message = VerdictResponse.Finding.newBuilder()
-                .setKind(text(finding.kind()))
-                .setSeverity(text(finding.kind().severity))
+                .setKind(EnumNames.of(finding.kind()))
+                .setSeverity(EnumNames.of(finding.kind().severity))
                 .setTitle(finding.kind().title)
                 .setHeadline(finding.headline())
                 .addAllMembers(finding.members().stream().map(MemberView::name).toList())
@@ -56,10 +56,6 @@ final class VerdictMessages {
             }
         }
         return message;
-    }
-
-    private static String text(Enum<?> constant) {
-        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     private static VerdictResponse.Row.Builder row(MemberView member) {

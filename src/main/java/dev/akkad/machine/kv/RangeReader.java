@@ -182,7 +182,7 @@ final class RangeReader {
         Comparator<KeyValue> ascending = Comparator.comparing(KeyValue::value);
         kvs.sort(options.order() == SortOrder.DESCEND ? ascending.reversed() : ascending);
         List<KeyValue> cut = kvs.subList(0, size(kvs, options));
-        return options.keysOnly() ? cut.stream().map(RangeReader::withoutValue).toList() : List.copyOf(cut);
+        return options.keysOnly() ? cut.stream().map(KeyValue::withoutValue).toList() : List.copyOf(cut);
     }
 
     private static int size(List<?> list, RangeOptions options) {
@@ -219,9 +219,5 @@ final class RangeReader {
     static KeyValue withoutValue(KeyVersion version) {
         return new KeyValue(
                 version.key(), version.createRevision(), version.modRevision(), version.version(), Bytes.EMPTY, 0);
-    }
-
-    private static KeyValue withoutValue(KeyValue kv) {
-        return new KeyValue(kv.key(), kv.createRevision(), kv.modRevision(), kv.version(), Bytes.EMPTY, kv.lease());
     }
 }

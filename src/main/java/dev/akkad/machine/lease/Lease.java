@@ -1,5 +1,6 @@
 package dev.akkad.machine.lease;
 
+import dev.akkad.base.BigEndian;
 import dev.akkad.base.Bytes;
 import dev.akkad.base.ProtoReader;
 import dev.akkad.base.ProtoWriter;
@@ -23,11 +24,7 @@ public record Lease(long id, long ttlSeconds, long remainingTtlSeconds) {
     }
 
     static Bytes keyOf(long id) {
-        byte[] key = new byte[Long.BYTES];
-        for (int i = 0; i < Long.BYTES; i++) {
-            key[i] = (byte) (id >>> (56 - 8 * i));
-        }
-        return Bytes.wrap(key);
+        return Bytes.wrap(BigEndian.of(id));
     }
 
     public Bytes encode() {

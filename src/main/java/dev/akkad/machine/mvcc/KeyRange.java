@@ -1,7 +1,6 @@
 package dev.akkad.machine.mvcc;
 
 import dev.akkad.base.Bytes;
-import java.util.Arrays;
 import java.util.Optional;
 
 /**
@@ -18,14 +17,7 @@ public record KeyRange(Bytes key, Bytes end) {
 
     /** The keys that begin with {@code prefix}; all keys if it is empty. */
     public static KeyRange prefixed(Bytes prefix) {
-        byte[] end = prefix.toByteArray();
-        int last = end.length - 1;
-        while (last >= 0 && ++end[last] == 0) {
-            last--;
-        }
-        return new KeyRange(
-                prefix.isEmpty() ? Bytes.of(0) : prefix,
-                last < 0 ? OPEN_END : Bytes.wrap(Arrays.copyOf(end, last + 1)));
+        return new KeyRange(prefix.isEmpty() ? Bytes.of(0) : prefix, prefix.prefixEnd());
     }
 
     public boolean isSingle() {

@@ -10,4 +10,8 @@ import dev.akkad.base.Bytes;
  * @param version 1 at creation, one more for each put of the lifetime
  * @param lease lease attached by this put, 0 = none
  */
-public record KeyValue(Bytes key, long createRevision, long modRevision, long version, Bytes value, long lease) {}
+public record KeyValue(Bytes key, long createRevision, long modRevision, long version, Bytes value, long lease) {
+    public KeyValue withoutValue() {
+        return new KeyValue(key, createRevision, modRevision, version, Bytes.EMPTY, lease);
+    }
+}

@@ -1,5 +1,6 @@
 package dev.akkad.machine.mvcc;
 
+import dev.akkad.base.BigEndian;
 import dev.akkad.base.Bytes;
 import dev.akkad.base.Checks;
 
@@ -22,9 +23,9 @@ public final class RevisionCodec {
 
     public static Bytes encode(Revision revision, boolean tombstone) {
         byte[] encoded = new byte[tombstone ? TOMBSTONE_LENGTH : LENGTH];
-        writeLong(encoded, 0, revision.main());
+        BigEndian.putLong(encoded, 0, revision.main());
         encoded[SEPARATOR_AT] = '_';
-        writeLong(encoded, SEPARATOR_AT + 1, revision.sub());
+        BigEndian.putLong(encoded, SEPARATOR_AT + 1, revision.sub());
         if (tombstone) {
             encoded[LENGTH] = 't';
         }
@@ -43,12 +44,6 @@ public final class RevisionCodec {
 
     public static boolean isTombstone(Bytes encoded) {
         return encoded.length() == TOMBSTONE_LENGTH;
-    }
-
-    private static void writeLong(byte[] target, int at, long value) {
-        for (int i = 0; i < Long.BYTES; i++) {
-            target[at + i] = (byte) (value >>> (56 - 8 * i));
-        }
     }
 
     private static long readLong(Bytes source, int at) {

@@ -11,10 +11,9 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import dev.akkad.machine.auth.Accounts;
 import dev.akkad.machine.auth.User;
+import dev.akkad.store.level.Checksums;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.text.ParseException;
 import java.util.Base64;
 import java.util.Collections;
@@ -52,13 +51,8 @@ public final class Jwt {
 
         /** Needs no key, so every member can check it. It helps no guessing, because the salt stays unknown. */
         private static String passwordIdOf(User user) {
-            try {
-                byte[] digest =
-                        MessageDigest.getInstance("SHA-256").digest(user.hash().unsafeArray());
-                return HexFormat.of().formatHex(digest, 0, PASSWORD_ID_BYTES);
-            } catch (NoSuchAlgorithmException e) {
-                throw new AssertionError("every JDK has SHA-256", e);
-            }
+            byte[] digest = Checksums.sha256().digest(user.hash().unsafeArray());
+            return HexFormat.of().formatHex(digest, 0, PASSWORD_ID_BYTES);
         }
     }
 

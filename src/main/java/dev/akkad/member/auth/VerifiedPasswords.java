@@ -3,8 +3,8 @@ package dev.akkad.member.auth;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.store.level.Checksums;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -72,12 +72,8 @@ public final class VerifiedPasswords {
     }
 
     private static Bytes digest(String password, Bytes hash) {
-        try {
-            MessageDigest sha = MessageDigest.getInstance("SHA-256");
-            sha.update(hash.unsafeArray());
-            return Bytes.wrap(sha.digest(password.getBytes(UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        MessageDigest sha = Checksums.sha256();
+        sha.update(hash.unsafeArray());
+        return Bytes.wrap(sha.digest(password.getBytes(UTF_8)));
     }
 }

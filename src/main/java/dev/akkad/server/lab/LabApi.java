@@ -1,5 +1,6 @@
 package dev.akkad.server.lab;
 
+import dev.akkad.base.EnumNames;
 import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.FaultApi;
 import dev.akkad.member.runtime.supervision.ActorKind;
@@ -7,7 +8,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -38,7 +38,7 @@ final class LabApi implements FaultApi {
     private static final String NOT_STARTED = "the member has not started yet";
     private static final String ALL_PEERS = "all";
     private static final List<String> ACTORS =
-            Arrays.stream(ActorKind.values()).map(LabApi::text).toList();
+            Arrays.stream(ActorKind.values()).map(EnumNames::of).toList();
     private static final List<String> FILES =
             Arrays.stream(DiskFile.values()).map(DiskFile::text).toList();
 
@@ -46,11 +46,6 @@ final class LabApi implements FaultApi {
 
     LabApi(Lab lab) {
         this.lab = lab;
-    }
-
-    /** {@code raft-member}. */
-    static String text(ActorKind kind) {
-        return kind.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     @Override
@@ -96,7 +91,7 @@ final class LabApi implements FaultApi {
         if (!lab.hasActors()) {
             throw new IllegalArgumentException(NOT_STARTED);
         }
-        Answer answer = done(text(victim) + " is killed"); // first, so that its event precedes the failure's
+        Answer answer = done(EnumNames.of(victim) + " is killed"); // first, so that its event precedes the failure's
         lab.kill(victim);
         return answer;
     }
@@ -106,7 +101,7 @@ final class LabApi implements FaultApi {
         long millis = fields.required("millis", 1, PAUSE_MILLIS_MAX);
         fields.end();
         lab.pause(victim, TimeUnit.MILLISECONDS.toNanos(millis));
-        return done(text(victim) + " is paused for " + millis + " ms");
+        return done(EnumNames.of(victim) + " is paused for " + millis + " ms");
     }
 
     private static ActorKind actor(Fields fields) {

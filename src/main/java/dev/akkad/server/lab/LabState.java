@@ -3,6 +3,7 @@ package dev.akkad.server.lab;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.akkad.base.EnumNames;
 import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.runtime.supervision.ActorKind;
 import java.util.Locale;
@@ -80,7 +81,7 @@ final class LabState {
         ObjectNode paused = JSON.objectNode();
         for (ActorKind kind : ActorKind.values()) {
             if (lab.pausedNanos(kind) > 0) {
-                paused.put(LabApi.text(kind), TimeUnit.NANOSECONDS.toMillis(lab.pausedNanos(kind)));
+                paused.put(EnumNames.of(kind), TimeUnit.NANOSECONDS.toMillis(lab.pausedNanos(kind)));
             }
         }
         return paused;

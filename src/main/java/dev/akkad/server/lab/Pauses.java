@@ -1,5 +1,6 @@
 package dev.akkad.server.lab;
 
+import dev.akkad.base.EnumNames;
 import dev.akkad.member.runtime.supervision.ActorKind;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -38,7 +39,7 @@ final class Pauses {
         return until.keySet().stream()
                 .filter(kind -> leftNanos(kind) > 0)
                 .collect(Collectors.toMap(
-                        LabApi::text, kind -> kind == ActorKind.RAFT_JOURNAL ? blockedWrites.get() : 0));
+                        EnumNames::of, kind -> kind == ActorKind.RAFT_JOURNAL ? blockedWrites.get() : 0));
     }
 
     /** 0 = not paused. */

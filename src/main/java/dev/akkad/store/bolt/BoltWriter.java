@@ -3,7 +3,6 @@ package dev.akkad.store.bolt;
 import static dev.akkad.base.Checks.check;
 
 import dev.akkad.base.Bytes;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Map;
@@ -101,10 +100,5 @@ public final class BoltWriter {
         BoltLayout layout = new BoltLayout(root.endTree(), pages.next());
         check(measured == null || measured.equals(layout), "wrote %s, measured %s", layout, measured);
         return layout;
-    }
-
-    /** Bytes of {@code number}, big endian, as etcd keeps its numbers. */
-    public static byte[] bigEndian(long number) {
-        return ByteBuffer.allocate(Long.BYTES).putLong(number).array();
     }
 }

@@ -1,9 +1,11 @@
 package dev.akkad.store.level;
 
 import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.zip.CRC32C;
 
-/** The CRC32C of the store's files. */
+/** The CRC32C of the store's files, and the SHA-256 of snapshots and all else. */
 public final class Checksums {
     private Checksums() {}
 
@@ -24,5 +26,13 @@ public final class Checksums {
     public static boolean isIntact(byte[] record, int length) {
         int end = length - Integer.BYTES;
         return record.length == length && ByteBuffer.wrap(record).getInt(end) == crc32c(record, 0, end);
+    }
+
+    public static MessageDigest sha256() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new AssertionError("every Java platform has SHA-256", e);
+        }
     }
 }

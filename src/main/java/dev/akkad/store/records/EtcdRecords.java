@@ -1,5 +1,6 @@
 package dev.akkad.store.records;
 
+import dev.akkad.base.BigEndian;
 import dev.akkad.base.Bytes;
 import dev.akkad.base.EtcdVersion;
 import dev.akkad.machine.mvcc.RevisionCodec;
@@ -102,8 +103,8 @@ public final class EtcdRecords {
             writer.beginBucket(empty.etcdName());
             writer.endBucket();
         }
-        meta.put(Bytes.utf8("consistent_index"), BoltWriter.bigEndian(state.index()));
-        meta.put(Bytes.utf8("term"), BoltWriter.bigEndian(state.term()));
+        meta.put(Bytes.utf8("consistent_index"), BigEndian.of(state.index()));
+        meta.put(Bytes.utf8("term"), BigEndian.of(state.term()));
         meta.put(Bytes.utf8("confState"), Bytes.utf8(confState()).unsafeArray());
         meta.put(STORAGE_VERSION, Bytes.utf8(storageVersion()).unsafeArray());
         write(Bucket.CLUSTER, cluster);

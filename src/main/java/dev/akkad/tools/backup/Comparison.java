@@ -3,7 +3,7 @@ package dev.akkad.tools.backup;
 import dev.akkad.machine.wire.pb.backuppb.Change;
 import dev.akkad.machine.wire.pb.backuppb.Header;
 import dev.akkad.machine.wire.pb.mvccpb.Event;
-import dev.akkad.store.SnapshotFile;
+import dev.akkad.store.level.Checksums;
 import dev.akkad.tools.backup.age.Recipients;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -37,14 +37,14 @@ public abstract sealed class Comparison {
     /** Adds the fingerprints of the changes to their header. */
     static Header.Builder fingerprinted(Header.Builder header, List<Change> changes, Recipients recipients) {
         List<Event> last = changes.get(changes.size() - 1).getEventsList();
-        MessageDigest all = SnapshotFile.sha256();
+        MessageDigest all = Checksums.sha256();
         changes.forEach(change -> update(all, change.getEventsList()));
         return header.addAllFingerprints(recipients.fingerprints(all.digest()))
                 .addAllLastFingerprints(
                         last.isEmpty()
                                 ? List.of()
                                 : recipients.fingerprints(
-                                        update(SnapshotFile.sha256(), last).digest()));
+                                        update(Checksums.sha256(), last).digest()));
     }
 
     private static MessageDigest update(MessageDigest digest, List<Event> events) {
@@ -104,7 +104,7 @@ public abstract sealed class Comparison {
 
     private static final class OfFingerprints extends Comparison {
         private final Recipients recipients;
-        private final MessageDigest digest = SnapshotFile.sha256();
+        private final MessageDigest digest = Checksums.sha256();
         private List<Long> expected;
 
         OfFingerprints(Header header, long first, Recipients recipients) {

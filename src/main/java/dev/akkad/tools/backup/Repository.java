@@ -8,7 +8,7 @@ import dev.akkad.base.input.TypedPaths;
 import dev.akkad.machine.wire.pb.backuppb.Change;
 import dev.akkad.machine.wire.pb.backuppb.Changes;
 import dev.akkad.machine.wire.pb.backuppb.Header;
-import dev.akkad.store.SnapshotFile;
+import dev.akkad.store.level.Checksums;
 import dev.akkad.store.level.DamagedException;
 import dev.akkad.tools.backup.age.Identities;
 import dev.akkad.tools.backup.age.Label;
@@ -120,7 +120,7 @@ public final class Repository {
                 .clearHash()
                 .setRecipients(recipients.id())
                 .build();
-        MessageDigest sha = SnapshotFile.sha256();
+        MessageDigest sha = Checksums.sha256();
         boolean isNew = storage.create(name.toString(), out -> {
             try (OutputStream sealed = recipients.encrypt(new DigestOutputStream(out, sha), GzipHeader.encode(open))) {
                 ObjectWriter.write(sealed, header, content);
@@ -298,7 +298,7 @@ public final class Repository {
     }
 
     private static ByteString sha256(byte[] bytes) {
-        return ByteString.copyFrom(SnapshotFile.sha256().digest(bytes));
+        return ByteString.copyFrom(Checksums.sha256().digest(bytes));
     }
 
     static DamagedException damaged(Name name, IOException cause) {

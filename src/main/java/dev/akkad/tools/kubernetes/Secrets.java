@@ -3,7 +3,7 @@ package dev.akkad.tools.kubernetes;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.akkad.store.SnapshotFile;
+import dev.akkad.store.level.Checksums;
 import dev.akkad.tools.parser.Failure;
 import dev.akkad.tools.pki.Authority;
 import dev.akkad.tools.pki.KeyedCertificate;
@@ -104,7 +104,7 @@ public final class Secrets {
     private void issue(ObjectNode secret, JsonNode request, JsonNode authoritySecret) throws IOException {
         String trusted = text(authoritySecret, CERTIFICATE);
         byte[] asked = JSON.writeValueAsBytes(List.of(request, wanted.path("days"), wanted.path("renewal"), trusted));
-        String checksum = HexFormat.of().formatHex(SnapshotFile.sha256().digest(asked));
+        String checksum = HexFormat.of().formatHex(Checksums.sha256().digest(asked));
         ObjectNode annotations = secret.withObject("/metadata/annotations");
         if (annotations.path(REQUEST).asText().equals(checksum)
                 && !text(secret, KEY).isEmpty()) {

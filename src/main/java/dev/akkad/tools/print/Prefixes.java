@@ -1,6 +1,7 @@
 package dev.akkad.tools.print;
 
 import com.google.protobuf.ByteString;
+import dev.akkad.base.Bytes;
 
 /** Key prefixes as ranges. */
 public final class Prefixes {
@@ -11,13 +12,6 @@ public final class Prefixes {
 
     /** The range end for {@code prefix}; {@link #ALL} if no key follows that range. */
     public static ByteString end(ByteString prefix) {
-        byte[] bytes = prefix.toByteArray();
-        for (int i = bytes.length - 1; i >= 0; i--) {
-            if (bytes[i] != (byte) 0xff) {
-                bytes[i]++;
-                return ByteString.copyFrom(bytes, 0, i + 1);
-            }
-        }
-        return ALL;
+        return ByteString.copyFrom(Bytes.wrap(prefix.toByteArray()).prefixEnd().unsafeArray());
     }
 }

@@ -1,6 +1,6 @@
 package dev.akkad.tools.setup;
 
-import dev.akkad.store.SnapshotFile;
+import dev.akkad.store.level.Checksums;
 import java.io.IOException;
 import java.util.HexFormat;
 import java.util.LinkedHashSet;
@@ -155,6 +155,6 @@ record Updater(Draft draft, String folder, String records, Consumer<String> repo
     }
 
     static String digest(byte[] bytes) {
-        return HexFormat.of().formatHex(SnapshotFile.sha256().digest(bytes));
+        return HexFormat.of().formatHex(Checksums.sha256().digest(bytes));
     }
 }

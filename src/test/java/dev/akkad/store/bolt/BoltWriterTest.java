@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.Group;
 import dev.akkad.Slow;
+import dev.akkad.base.BigEndian;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.RandomAccessFile;
@@ -43,7 +44,7 @@ final class BoltWriterTest {
         void visit(Each each) throws IOException {
             Random random = new Random(seed);
             for (int i = 0; i < count; i++) {
-                byte[] key = Arrays.copyOf(BoltWriter.bigEndian(i), Math.max(8, keyBytes));
+                byte[] key = Arrays.copyOf(BigEndian.of(i), Math.max(8, keyBytes));
                 byte[] value = new byte[valueBytesMin + random.nextInt(valueBytesMax - valueBytesMin + 1)];
                 random.nextBytes(value);
                 each.record(key, value);
@@ -196,7 +197,7 @@ final class BoltWriterTest {
         BoltWriter writer = BoltWriter.measuring();
         writer.beginBucket("key");
         for (int i = 0; i < records; i++) {
-            writer.measure(BoltWriter.bigEndian(i), 20_400);
+            writer.measure(BigEndian.of(i), 20_400);
         }
         writer.endBucket();
 

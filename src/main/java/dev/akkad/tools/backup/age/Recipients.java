@@ -5,7 +5,7 @@ import com.exceptionfactory.jagged.framework.stream.StandardEncryptingChannelFac
 import com.exceptionfactory.jagged.x25519.X25519RecipientStanzaWriterFactory;
 import dev.akkad.base.Checks;
 import dev.akkad.base.TextFiles;
-import dev.akkad.store.SnapshotFile;
+import dev.akkad.store.level.Checksums;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -83,7 +83,7 @@ public final class Recipients {
     public long id() {
         return keys.isEmpty()
                 ? 0
-                : ByteBuffer.wrap(SnapshotFile.sha256()
+                : ByteBuffer.wrap(Checksums.sha256()
                                 .digest(String.join(",", keys).getBytes(StandardCharsets.UTF_8)))
                         .getLong();
     }

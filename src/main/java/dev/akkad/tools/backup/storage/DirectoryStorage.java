@@ -1,11 +1,9 @@
 package dev.akkad.tools.backup.storage;
 
-import dev.akkad.base.input.FileText;
 import dev.akkad.store.level.Directories;
 import dev.akkad.tools.file.PrivateFile;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryNotEmptyException;
@@ -16,7 +14,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -36,7 +33,7 @@ public final class DirectoryStorage implements Storage {
     @Override
     public Map<String, Long> list() throws IOException {
         Map<String, Long> objects = new TreeMap<>();
-        for (Path entry : entries(root)) {
+        for (Path entry : Directories.list(root)) {
             if (!Files.isDirectory(entry)) {
                 addFile(entry, objects);
             } else if (!entry.endsWith("lost+found")) {
@@ -48,7 +45,7 @@ public final class DirectoryStorage implements Storage {
 
     private void addFiles(Path directory, Map<String, Long> objects) throws IOException {
         try {
-            for (Path file : entries(directory)) {
+            for (Path file : Directories.list(directory)) {
                 addFile(file, objects);
             }
         } catch (NoSuchFileException e) {
@@ -63,14 +60,6 @@ public final class DirectoryStorage implements Storage {
             }
         } catch (NoSuchFileException e) {
             // Another program's retention has just deleted it.
-        }
-    }
-
-    private static List<Path> entries(Path directory) throws IOException {
-        try {
-            return Directories.list(directory);
-        } catch (UncheckedIOException e) {
-            throw new IOException(FileText.of(e), e);
         }
     }
 
@@ -150,7 +139,7 @@ public final class DirectoryStorage implements Storage {
 
     @Override
     public void abortUploads(Instant idleSince, Predicate<String> isOurs) throws IOException {
-        for (Path file : entries(root)) {
+        for (Path file : Directories.list(root)) {
             if (isUpload(file) && file.toFile().lastModified() < idleSince.toEpochMilli()) {
                 Files.deleteIfExists(file);
             }

@@ -2,7 +2,7 @@ package dev.akkad.tools.backup.undo;
 
 import com.google.protobuf.ByteString;
 import dev.akkad.machine.wire.pb.mvccpb.KeyValue;
-import dev.akkad.store.SnapshotFile;
+import dev.akkad.store.level.Checksums;
 import dev.akkad.tools.daemon.ScratchFile;
 import java.io.Closeable;
 import java.io.IOException;
@@ -32,7 +32,7 @@ final class State implements Closeable {
     }
 
     private final Map<ByteString, Version> versions = new HashMap<>();
-    private final MessageDigest sha = SnapshotFile.sha256();
+    private final MessageDigest sha = Checksums.sha256();
     private final ScratchFile values;
     private long end;
 

@@ -10,6 +10,7 @@ import dev.akkad.machine.request.Response;
 import dev.akkad.store.DataDir;
 import dev.akkad.store.OfflineStore;
 import dev.akkad.store.SnapshotFile;
+import dev.akkad.store.level.Checksums;
 import dev.akkad.store.records.CheckpointStore;
 import dev.akkad.store.state.TableStore;
 import dev.akkad.store.table.Salvage;
@@ -86,7 +87,7 @@ public final class SnapshotFiles {
 
     private static void copy(OfflineStore offline, String version, SnapshotTarget to, Progress progress)
             throws IOException {
-        MessageDigest sha = SnapshotFile.sha256();
+        MessageDigest sha = Checksums.sha256();
         try (CheckpointStore.EtcdFile copy = offline.etcdFile(version)) {
             while (!copy.measure(10_000)) {
                 progress.at(0, offline.liveBytes());
