@@ -11,7 +11,6 @@ import dev.akkad.raft.Membership;
 import dev.akkad.sim.judge.Judge;
 import dev.akkad.sim.judge.Recovery;
 import dev.akkad.sim.options.DataLoss;
-import dev.akkad.sim.report.Findings;
 import dev.akkad.sim.script.Stage;
 import dev.akkad.sim.workload.Question;
 import dev.akkad.sim.world.ChangedValues;
@@ -99,7 +98,7 @@ public final class AutopilotRun {
 
     private void took(SimMember member, PilotHost.Step step) {
         if (step == PilotHost.Step.MARKED && loss == DataLoss.ALL_VALUES) {
-            unsafe(member.name() + " gives up its data, but no majority has better ones");
+            world.unsafe(member.name() + " gives up its data, but no majority has better ones");
         } else if (step == PilotHost.Step.FIRST_VOTE_OR_ENTRY && losesLearner && world.isInFaultPhase()) {
             losesLearner = false;
             faults.loseIfSpare(member);
@@ -112,7 +111,7 @@ public final class AutopilotRun {
     private void committed(ConfigChange change) {
         world.tally().count("autopilot: " + change.type());
         if (loss.keepsMembers()) {
-            unsafe("autopilot changed the membership (%s %s), although no disk was lost for good"
+            world.unsafe("autopilot changed the membership (%s %s), although no disk was lost for good"
                     .formatted(EnumNames.of(change.type()), world.nameOf(change.memberId())));
         }
         for (SimMember member : members) {
@@ -121,7 +120,7 @@ public final class AutopilotRun {
             // A member that is cut off for long gives way to a twin, if its URL leads there.
             boolean mustStay = volume.hasData() && !volume.hasReturned && loss != DataLoss.TWINS;
             if (change.type() == ConfigChange.Type.REMOVE && isNamed && mustStay) {
-                unsafe(member.name() + " is removed although it has its data");
+                world.unsafe(member.name() + " is removed although it has its data");
             } else if (isNamed || !volume.hasData()) {
                 faults.after(change.type(), member);
             }
@@ -232,9 +231,5 @@ public final class AutopilotRun {
     private void stalled(String what) {
         recovery.liveness(Stage.overdue(what, Duration.ofSeconds(HEALS_SECONDS_MAX)) + "\nThe cluster has "
                 + world.consensus().describe(membership()) + world.states());
-    }
-
-    private void unsafe(String text) {
-        world.findings().add(Findings.Kind.SAFETY, text);
     }
 }

@@ -8,7 +8,6 @@ import dev.akkad.sim.check.Action;
 import dev.akkad.sim.judge.Recovery;
 import dev.akkad.sim.options.DataLoss;
 import dev.akkad.sim.options.Setting;
-import dev.akkad.sim.report.Findings;
 import dev.akkad.sim.workload.Requests;
 import dev.akkad.sim.world.ChangedValues;
 import dev.akkad.sim.world.SimMember;
@@ -125,7 +124,7 @@ final class DataLosses {
         pass(seconds / 2);
         if (!world.consensus().membership().equals(before)
                 || emptied.stream().anyMatch(member -> member.pilot().volume().memberId != 0)) {
-            unsafe("autopilot has acted without a majority" + world.states());
+            world.unsafe("autopilot has acted without a majority" + world.states());
         }
         for (int i = 0; i < lost.size(); i++) {
             faults.bringBack(emptied.get(i), lost.get(i));
@@ -188,7 +187,7 @@ final class DataLosses {
         pass(LONG_STOP_SECONDS);
         boolean isLoneCopy = !hadCopied && absent.hasAdoptedSince(1) && members.size() == 3;
         if (isLoneCopy && !world.consensus().membership().contains(old)) {
-            unsafe(emptied.name() + " is removed on the word of the leader and its copy");
+            world.unsafe(emptied.name() + " is removed on the word of the leader and its copy");
         }
     }
 
@@ -227,7 +226,7 @@ final class DataLosses {
         if (!await(() -> history() != 0, WAIT_SECONDS_MAX)) {
             recovery.liveness("the second founding gets no history" + world.states());
         } else if (history() == first) {
-            unsafe("two foundings serve under history %x".formatted(first));
+            world.unsafe("two foundings serve under history %x".formatted(first));
         }
         Request put = Requests.of(Action.Write.put("k0", "of the second founding"));
         for (int left = random.nextInt(30); left > 0; left--) {
@@ -264,9 +263,5 @@ final class DataLosses {
                     return condition.getAsBoolean();
                 },
                 TimeUnit.SECONDS.toNanos(secondsMax));
-    }
-
-    private void unsafe(String text) {
-        world.findings().add(Findings.Kind.SAFETY, text);
     }
 }

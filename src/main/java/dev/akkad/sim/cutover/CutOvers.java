@@ -214,7 +214,7 @@ public final class CutOvers {
     private void drain() {
         other.setServing(false);
         Machine source = other.machine();
-        long reached = call(this::randomMember, STATUS).revision();
+        long reached = call(() -> world.randomMember(random), STATUS).revision();
         do {
             long expected = Math.min(reached + BATCH, source.revision());
             reached = submit(other.batch(model.stateId(), reached + 1, BATCH)).revision();
@@ -305,7 +305,7 @@ public final class CutOvers {
     }
 
     private Response submit(Request request) {
-        return call(this::randomMember, new Question.Submit(request));
+        return call(() -> world.randomMember(random), new Question.Submit(request));
     }
 
     /** Repeats a call until it succeeds. */
@@ -341,9 +341,5 @@ public final class CutOvers {
 
     private void pause(int millisMax) {
         stage.pass(Duration.ofMillis(random.nextInt(millisMax)));
-    }
-
-    private SimMember randomMember() {
-        return world.members().get(random.nextInt(world.members().size()));
     }
 }

@@ -2,7 +2,6 @@ package dev.akkad.sim.cutover;
 
 import dev.akkad.machine.lease.Lease;
 import dev.akkad.sim.options.Setting;
-import dev.akkad.sim.report.Findings;
 import dev.akkad.sim.world.World;
 import java.util.List;
 import java.util.Map;
@@ -69,10 +68,7 @@ final class LeaseDeadlines {
     private void check(long id) {
         long early = of(id).earliestNanos - of(id).expiredNanos;
         if (early > 0) {
-            world.findings()
-                    .add(
-                            Findings.Kind.SAFETY,
-                            "lease %x expired %d ms too early".formatted(id, TimeUnit.NANOSECONDS.toMillis(early)));
+            world.unsafe("lease %x expired %d ms too early".formatted(id, TimeUnit.NANOSECONDS.toMillis(early)));
         }
     }
 

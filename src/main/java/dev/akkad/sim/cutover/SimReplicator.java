@@ -5,7 +5,6 @@ import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.StandbyRequest;
 import dev.akkad.machine.request.StandbyState.Mode;
-import dev.akkad.sim.report.Findings;
 import dev.akkad.sim.script.Stage;
 import dev.akkad.sim.workload.Question;
 import dev.akkad.sim.world.World;
@@ -71,10 +70,7 @@ final class SimReplicator {
         };
         world.clientNetwork().askAny(random, new Question.Submit(change), outcome -> {
             if (outcome instanceof Outcome.Done) {
-                world.findings()
-                        .add(
-                                Findings.Kind.SAFETY,
-                                "the cluster accepted a %s from an outdated replicator, which named the state %d"
+                world.unsafe("the cluster accepted a %s from an outdated replicator, which named the state %d"
                                         .formatted(change.getClass().getSimpleName(), stateId));
             } else {
                 world.tally().count("outdated changes refused");

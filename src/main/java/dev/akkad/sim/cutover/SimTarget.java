@@ -84,7 +84,7 @@ final class SimTarget implements Party<RuntimeException> {
     }
 
     SimMember randomMember() {
-        return stage.world.members().get(random.nextInt(stage.world.members().size()));
+        return stage.world.randomMember(random);
     }
 
     private Response call(Supplier<SimMember> member, Request request) {

@@ -11,7 +11,6 @@ import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
 import dev.akkad.machine.request.StandbyState.Mode;
 import dev.akkad.sim.options.Setting;
-import dev.akkad.sim.report.Findings;
 import dev.akkad.sim.script.Stage;
 import dev.akkad.sim.workload.Question;
 import dev.akkad.sim.workload.Requests;
@@ -136,10 +135,7 @@ final class StandbyClients {
 
     private void forbid(boolean happened, String what, Object call) {
         if (happened) {
-            world.findings()
-                    .add(
-                            Findings.Kind.SAFETY,
-                            "a %s %s. The cluster's mode is %s"
+            world.unsafe("a %s %s. The cluster's mode is %s"
                                     .formatted(call.getClass().getSimpleName(), what, EnumNames.of(model.mode())));
         }
     }

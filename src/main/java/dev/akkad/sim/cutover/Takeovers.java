@@ -11,7 +11,6 @@ import dev.akkad.machine.request.Response.Standby;
 import dev.akkad.machine.request.StandbyRequest;
 import dev.akkad.machine.request.StandbyState.Mode;
 import dev.akkad.sim.options.Setting;
-import dev.akkad.sim.report.Findings;
 import dev.akkad.sim.script.Stage;
 import dev.akkad.sim.workload.Question;
 import dev.akkad.sim.world.SimMember;
@@ -239,7 +238,7 @@ public final class Takeovers {
             };
             world.clientNetwork().ask(member, new Question.Submit(Stage.put(key, 1, 0)), answered, () -> {});
         } else if (mode == Mode.STANDBY && isEtcdUp && !putAtEtcd(key)) {
-            world.findings().add(Findings.Kind.SAFETY, member.name() + " relays a client to the fenced etcd");
+            world.unsafe(member.name() + " relays a client to the fenced etcd");
         }
         world.laterMillis(1 + random.nextInt(THINK_MILLIS_MAX), this::write);
     }

@@ -46,7 +46,7 @@ public final class Judge {
         }
         for (SimMember member : world.members()) {
             if (member.isUp() && member.disk().isRotten()) {
-                unsafe(member.name() + " runs on a journal that is damaged");
+                world.unsafe(member.name() + " runs on a journal that is damaged");
             }
         }
     }
@@ -61,10 +61,6 @@ public final class Judge {
             log.add(commit);
         }
         world.watchers().forEach(watcher -> watches(watcher, log));
-    }
-
-    private void unsafe(String text) {
-        world.findings().add(Findings.Kind.SAFETY, text);
     }
 
     /** @param watcher empty if it is no watch's */

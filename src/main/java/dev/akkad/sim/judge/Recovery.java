@@ -169,10 +169,7 @@ public final class Recovery {
         // Once more: by now the queues of the others may be full.
         done = done && serves(core, who, world.servesWithinNanos());
         if (lease.isLost()) {
-            world.findings()
-                    .add(
-                            Findings.Kind.SAFETY,
-                            "with %s, a lease of %d s expired, although its keep-alives went to a sound majority"
+            world.unsafe("with %s, a lease of %d s expired, although its keep-alives went to a sound majority"
                                     .formatted(harm, TimeUnit.NANOSECONDS.toSeconds(lease.nanos())));
         }
         lease.release();
@@ -354,10 +351,7 @@ public final class Recovery {
                             Findings.Kind.LIVENESS,
                             "the members do not all return a hash of the same revision" + hashLines());
         } else if (hashes.values().stream().distinct().count() > 1) {
-            world.findings()
-                    .add(
-                            Findings.Kind.SAFETY,
-                            "the members' data differ, because their hashes of one revision do" + hashLines());
+            world.unsafe("the members' data differ, because their hashes of one revision do" + hashLines());
         } else {
             world.tally().add("hashes compared", hashes.size());
         }

@@ -8,7 +8,6 @@ import dev.akkad.machine.request.Request;
 import dev.akkad.member.auth.Credentials;
 import dev.akkad.sim.check.Action;
 import dev.akkad.sim.options.Setting;
-import dev.akkad.sim.report.Findings;
 import dev.akkad.sim.workload.Question;
 import dev.akkad.sim.workload.Requests;
 import java.util.List;
@@ -81,7 +80,7 @@ public final class Administrator {
             world.tally().count("users deleted");
             deletedAt.put(world.consensus().committed(), guest);
             expectRefusal(
-                    randomMember(),
+                    world.randomMember(random),
                     "a deleted user",
                     (node, reply) -> node.as(Credentials.of(null, guest)).submit(read, reply));
         });
@@ -94,7 +93,7 @@ public final class Administrator {
         } else if (world.isWorking()) {
             world.clientNetwork()
                     .ask(
-                            randomMember(),
+                            world.randomMember(random),
                             new Question.Submit(requests.get(0)),
                             outcome -> {
                                 if (outcome instanceof Outcome.Done || ALREADY_EXISTS.contains(outcome)) {
@@ -107,7 +106,7 @@ public final class Administrator {
 
     private void callAnonymously() {
         if (world.isWorking()) {
-            SimMember member = randomMember();
+            SimMember member = world.randomMember(random);
             callLocally(member);
             if (enabledAt > 0 && random.nextInt(LOCAL_CALLS_PER_FORWARDED) == 0) {
                 expectRefusal(
@@ -144,19 +143,12 @@ public final class Administrator {
                         outcome -> {
                             if (outcome instanceof Outcome.Done
                                     && !member.disk().isWiped()) {
-                                world.findings()
-                                        .add(
-                                                Findings.Kind.SAFETY,
-                                                "%s served %s, although authentication is on"
+                                world.unsafe("%s served %s, although authentication is on"
                                                         .formatted(member.name(), who));
                             } else {
                                 world.tally().count("strangers refused");
                             }
                         },
                         () -> {});
-    }
-
-    private SimMember randomMember() {
-        return world.members().get(random.nextInt(world.members().size()));
     }
 }

@@ -53,7 +53,7 @@ public final class Compactor {
         if (revision > 0) {
             asked = Math.max(asked, revision);
             SimMember member =
-                    world.members().get(random.nextInt(world.members().size()));
+                    world.randomMember(random);
             // With tiny batches a physical compaction may legitimately outlast the request's time-out.
             boolean isPhysical =
                     random.nextBoolean() && world.options().of(Setting.COMPACTION_BATCH) >= PHYSICAL_BATCH_MIN;

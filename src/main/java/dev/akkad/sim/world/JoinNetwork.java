@@ -6,7 +6,6 @@ import dev.akkad.member.membership.join.JoinTransport;
 import dev.akkad.sim.loop.Host;
 import dev.akkad.sim.network.Network;
 import dev.akkad.sim.options.Setting;
-import dev.akkad.sim.report.Findings;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,10 +33,7 @@ public final class JoinNetwork {
     public void took(long memberId, String host) {
         String first = owners.put(memberId, host);
         if (first != null) {
-            world.findings()
-                    .add(
-                            Findings.Kind.SAFETY,
-                            "%s takes the member id %x, which %s already has".formatted(host, memberId, first));
+            world.unsafe("%s takes the member id %x, which %s already has".formatted(host, memberId, first));
         }
     }
 

@@ -7,7 +7,6 @@ import dev.akkad.machine.request.Response;
 import dev.akkad.sim.check.Action;
 import dev.akkad.sim.check.History;
 import dev.akkad.sim.options.Setting;
-import dev.akkad.sim.report.Findings;
 import dev.akkad.sim.workload.Question;
 import dev.akkad.sim.workload.Requests;
 import java.util.List;
@@ -80,10 +79,7 @@ public final class KeptLease {
             boolean isReliable = world.options().of(Setting.LOSS_PERMILLE) == 0
                     && world.options().of(Setting.CLIENT_LOSS_PERMILLE) == 0;
             if (isReliable && quiet > 2 * nanos()) {
-                world.findings()
-                        .add(
-                                Findings.Kind.SAFETY,
-                                "lease %x of %d s expired, although its keep-alives went to a sound majority"
+                world.unsafe("lease %x of %d s expired, although its keep-alives went to a sound majority"
                                         .formatted(id, seconds));
             }
             release();

@@ -4,7 +4,6 @@ import dev.akkad.base.Bytes;
 import dev.akkad.machine.mvcc.KeyRange;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
-import dev.akkad.sim.report.Findings;
 import dev.akkad.sim.workload.Question;
 import java.util.SplittableRandom;
 
@@ -32,7 +31,7 @@ public final class LocalReader {
     }
 
     private void readAnywhere() {
-        read(world.members().get(random.nextInt(world.members().size())), "serializable reads answered");
+        read(world.randomMember(random), "serializable reads answered");
         if (world.isWorking()) {
             world.laterMillis(PAUSE_MILLIS, this::readAnywhere);
         }
@@ -55,10 +54,7 @@ public final class LocalReader {
 
     private void check(SimMember member, long revision, long lowest) {
         if (revision < lowest) {
-            world.findings()
-                    .add(
-                            Findings.Kind.SAFETY,
-                            "%s went back in time: it answered a read at revision %d, although it must know revision %d"
+            world.unsafe("%s went back in time: it answered a read at revision %d, although it must know revision %d"
                                     .formatted(member.name(), revision, lowest));
         }
     }

@@ -48,7 +48,7 @@ public final class Nemesis {
         this.world = world;
         this.effects = new Effects(world);
         this.random = world.options().stream("nemesis");
-        actions.put(Fault.CRASH, () -> crashSoon(randomMember()));
+        actions.put(Fault.CRASH, () -> crashSoon(world.randomMember(random)));
         actions.put(Fault.CRASH_LOOP, this::crashLoop);
         actions.put(Fault.CRASH_ALL, () -> world.members().forEach(member -> within(20, () -> crash(member))));
         actions.put(Fault.CRASH_BEFORE_JOURNAL, () -> crashAtWrite(File.JOURNAL, InjectedDiskFaults.Point.BEFORE));
@@ -63,7 +63,7 @@ public final class Nemesis {
         actions.put(Fault.PARTITION, () -> partition(0));
         actions.put(Fault.BRIDGE, () -> partition(1));
         actions.put(Fault.ISOLATE_LEADER, () -> isolate(leader(), true, true));
-        actions.put(Fault.ISOLATE_ONE, () -> isolate(randomMember(), true, true));
+        actions.put(Fault.ISOLATE_ONE, () -> isolate(world.randomMember(random), true, true));
         actions.put(Fault.ONE_WAY, this::oneWay);
         actions.put(Fault.FALSE_ALARM, this::raiseFalseAlarm);
         actions.put(Fault.RING, this::ring);
@@ -73,11 +73,11 @@ public final class Nemesis {
         actions.put(Fault.DISK_STALL, this::stall);
         actions.put(Fault.DISK_FULL, this::fill);
         actions.put(Fault.SMALL_VOLUME, this::shrinkVolume);
-        actions.put(Fault.JOURNAL_FAILS, () -> randomMember().trouble().failNext(File.JOURNAL, random.nextBoolean()));
-        actions.put(Fault.STORE_FAILS, () -> randomMember().trouble().failNext(File.STORE, random.nextBoolean()));
+        actions.put(Fault.JOURNAL_FAILS, () -> world.randomMember(random).trouble().failNext(File.JOURNAL, random.nextBoolean()));
+        actions.put(Fault.STORE_FAILS, () -> world.randomMember(random).trouble().failNext(File.STORE, random.nextBoolean()));
         actions.put(Fault.BIT_ROT, this::rot);
         actions.put(
-                Fault.CLOCK_JUMP, () -> randomMember().clock().jump(random.nextInt(-JUMP_MILLIS_MAX, JUMP_MILLIS_MAX)));
+                Fault.CLOCK_JUMP, () -> world.randomMember(random).clock().jump(random.nextInt(-JUMP_MILLIS_MAX, JUMP_MILLIS_MAX)));
         actions.put(Fault.KILL_RAFT_MEMBER, () -> kill(ActorKind.RAFT_MEMBER));
         actions.put(Fault.KILL_RAFT_JOURNAL, () -> kill(ActorKind.RAFT_JOURNAL));
         actions.put(Fault.KILL_KEYSPACE, () -> kill(ActorKind.KEYSPACE));
@@ -87,7 +87,7 @@ public final class Nemesis {
         actions.put(Fault.STRIKE_ERROR, () -> strikeAnyActor(true));
         actions.put(Fault.KILL_STORE_WRITER, () -> strikeNext(leaderOrRandom(), "store-writer"));
         actions.put(Fault.KILL_SNAPSHOT_SENDER, () -> strikeNext(leader(), "snapshot-sender"));
-        actions.put(Fault.KILL_SNAPSHOT_RECEIVER, () -> strikeNext(randomMember(), "snapshots"));
+        actions.put(Fault.KILL_SNAPSHOT_RECEIVER, () -> strikeNext(world.randomMember(random), "snapshots"));
         actions.put(Fault.WIPE, this::wipe);
         actions.put(Fault.BUSY, () -> keepBusy(leaderOrRandom()));
         actions.put(Fault.STORE_STUCK, this::stickStore);
@@ -163,16 +163,12 @@ public final class Nemesis {
         start();
     }
 
-    private SimMember randomMember() {
-        return world.members().get(random.nextInt(world.members().size()));
-    }
-
     private SimMember leader() {
-        return world.members().stream().filter(SimMember::leads).findFirst().orElseGet(this::randomMember);
+        return world.members().stream().filter(SimMember::leads).findFirst().orElseGet(() -> world.randomMember(random));
     }
 
     private SimMember leaderOrRandom() {
-        return random.nextBoolean() ? leader() : randomMember();
+        return random.nextBoolean() ? leader() : world.randomMember(random);
     }
 
     private InjectedDiskFaults.Point anyPoint() {
@@ -244,7 +240,7 @@ public final class Nemesis {
     }
 
     private void crashLoop() {
-        SimMember member = randomMember();
+        SimMember member = world.randomMember(random);
         int times = 1 + random.nextInt(5);
         long at = 0;
         for (int i = 0; i < times; i++) {
@@ -285,7 +281,7 @@ public final class Nemesis {
     }
 
     private void slow() {
-        SimMember member = randomMember();
+        SimMember member = world.randomMember(random);
         SimMember.Process process = member.process();
         if (process != null) {
             process.host().costNanos(TimeUnit.MICROSECONDS.toNanos(random.nextInt(1, SLOW_MICROS_MAX)));
@@ -354,7 +350,7 @@ public final class Nemesis {
     }
 
     private void defragment() {
-        SimMember.Process process = randomMember().process();
+        SimMember.Process process = world.randomMember(random).process();
         if (process != null) {
             world.loop().submit(process.host(), () -> process.node().defragment(outcome -> {}));
         }
@@ -451,8 +447,8 @@ public final class Nemesis {
     }
 
     private void clog() {
-        long from = randomMember().id();
-        long to = randomMember().id();
+        long from = world.randomMember(random).id();
+        long to = world.randomMember(random).id();
         if (from != to) {
             world.network().clog(from, to);
             healAfter(
@@ -483,7 +479,7 @@ public final class Nemesis {
 
     /** Isolates a member until the others have committed enough to compact their logs past it. */
     private void blackhole() {
-        SimMember member = randomMember();
+        SimMember member = world.randomMember(random);
         long enough =
                 world.options().of(Setting.SNAPSHOT_ENTRIES) + world.options().of(Setting.CATCH_UP_ENTRIES);
         long wanted = world.consensus().committed() + enough;
@@ -511,7 +507,7 @@ public final class Nemesis {
     }
 
     private void fill() {
-        SimMember member = randomMember();
+        SimMember member = world.randomMember(random);
         member.trouble().fill(true);
         freeAfter(
                 effects.on(member, "the disk of %s is full", spanNanos() * 2),
@@ -519,7 +515,7 @@ public final class Nemesis {
     }
 
     private void shrinkVolume() {
-        SimMember member = randomMember();
+        SimMember member = world.randomMember(random);
         if (member.trouble().usedBytes() > 0) { // else its store is not open, and the size unknown
             member.trouble().leaveFree(random.nextLong(FREE_BYTES_MAX));
             freeAfter(effects.on(member, "the disk of %s is tight", spanNanos() * 4), member.trouble()::removeLimit);
@@ -542,7 +538,7 @@ public final class Nemesis {
      */
     private void wipe() {
         Membership membership = world.consensus().membership();
-        SimMember member = randomMember();
+        SimMember member = world.randomMember(random);
         boolean isSpare = membership.isVoter(member.id())
                 && membership.voters().size() > membership.quorum()
                 && membership.voters().stream().noneMatch(world::isLost)
@@ -576,7 +572,7 @@ public final class Nemesis {
     private void rot() {
         Membership membership = world.consensus().membership();
         long good = membership.voters().stream().filter(id -> !world.isLost(id)).count();
-        SimMember member = randomMember();
+        SimMember member = world.randomMember(random);
         if (good - 2 < membership.quorum() || member.isGone() || !member.disk().rot(random.nextLong())) {
             return;
         }

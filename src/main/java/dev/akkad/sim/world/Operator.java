@@ -3,7 +3,6 @@ package dev.akkad.sim.world;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
 import dev.akkad.sim.options.Setting;
-import dev.akkad.sim.report.Findings;
 import dev.akkad.sim.workload.Question;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,10 +27,7 @@ public final class Operator {
     public void start() {
         if (world.tally().of(ChangedValues.COUNTER) == 0
                 && alarms().anyMatch(alarm -> alarm.type() == Request.AlarmType.CORRUPT)) {
-            world.findings()
-                    .add(
-                            Findings.Kind.SAFETY,
-                            "the alarm CORRUPT was raised, which says that the members' data differ" + world.states());
+            world.unsafe("the alarm CORRUPT was raised, which says that the members' data differ" + world.states());
         } else if (world.options().of(Setting.QUOTA_BYTES) > 0 && world.isWorking() && isAlarmed()) {
             world.compactor().compactTo(world.revisions().last());
             clearAlarms();
@@ -40,7 +36,7 @@ public final class Operator {
     }
 
     void backUp() {
-        SimMember.Process process = randomMember().process();
+        SimMember.Process process = world.randomMember(random).process();
         if (process != null) {
             backups.add(new Backup(world, process));
         }
@@ -59,7 +55,7 @@ public final class Operator {
     }
 
     private void clear() {
-        SimMember member = randomMember();
+        SimMember member = world.randomMember(random);
         if (member.isUp()) {
             for (Response.AlarmMember alarm : member.node().status().alarms()) {
                 Request request =
@@ -82,9 +78,5 @@ public final class Operator {
         return world.members().stream()
                 .filter(SimMember::isUp)
                 .flatMap(member -> member.node().status().alarms().stream());
-    }
-
-    private SimMember randomMember() {
-        return world.members().get(random.nextInt(world.members().size()));
     }
 }

@@ -10,7 +10,6 @@ import dev.akkad.member.runtime.settings.AutopilotSettings;
 import dev.akkad.member.runtime.settings.JoinSecret;
 import dev.akkad.sim.loop.Host;
 import dev.akkad.sim.loop.SimClock;
-import dev.akkad.sim.report.Findings;
 import dev.akkad.store.directory.Supersession;
 import java.io.IOException;
 import java.time.Duration;
@@ -248,6 +247,6 @@ public abstract class PilotHost implements Pilot.Host, JoinFiles {
     }
 
     public final void unsafe(String text) {
-        world.findings().add(Findings.Kind.SAFETY, label + " " + text);
+        world.unsafe(label + " " + text);
     }
 }

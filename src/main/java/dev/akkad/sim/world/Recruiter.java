@@ -94,7 +94,7 @@ public final class Recruiter {
         }
         isWaiting = true;
         int mine = ++asked;
-        SimMember member = world.members().get(random.nextInt(world.members().size()));
+        SimMember member = world.randomMember(random);
         world.tell(
                 "change",
                 member.name(),

@@ -65,11 +65,6 @@ final class SimClient {
         pause();
     }
 
-    /** Whether it has no request in flight. */
-    boolean isIdle() {
-        return open == null;
-    }
-
     private void pause() {
         double mean = TimeUnit.MILLISECONDS.toNanos(world.options().of(Setting.THINK_MILLIS));
         world.later((long) (-Math.log(1 - random.nextDouble()) * mean), this::next);

@@ -23,7 +23,6 @@ import dev.akkad.sim.loop.PowerCut;
 import dev.akkad.sim.loop.SimClock;
 import dev.akkad.sim.loop.Systems;
 import dev.akkad.sim.options.Setting;
-import dev.akkad.sim.report.Findings;
 import dev.akkad.store.journal.JournalLog;
 import dev.akkad.store.memory.DataDirectory;
 import dev.akkad.store.memory.Disk;
@@ -527,7 +526,7 @@ public final class SimMember {
     }
 
     private void unsafe(String what) {
-        world.findings().add(Findings.Kind.SAFETY, name + " " + what);
+        world.unsafe(name + " " + what);
     }
 
     /** Forwards the disk's events to the checks. */

@@ -10,7 +10,6 @@ import dev.akkad.member.WatchStream;
 import dev.akkad.sim.check.WatchRecord;
 import dev.akkad.sim.loop.Host;
 import dev.akkad.sim.options.Setting;
-import dev.akkad.sim.report.Findings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -146,19 +145,13 @@ public final class SimWatcher {
             if (gone > 0) {
                 world.tally().count("watches met a compaction");
                 if (gone <= next || gone > world.compactionAsked()) {
-                    world.findings()
-                            .add(
-                                    Findings.Kind.SAFETY,
-                                    "%s on %s was cancelled at %d as compacted to %d, but only %d was asked for"
+                    world.unsafe("%s on %s was cancelled at %d as compacted to %d, but only %d was asked for"
                                             .formatted(name, member.name(), next, gone, world.compactionAsked()));
                 }
                 next = gone;
             } else {
                 // Real clients treat this as final and do not resume.
-                world.findings()
-                        .add(
-                                Findings.Kind.SAFETY,
-                                "%s on %s was cancelled at revision %d without a cause. The member says: %s"
+                world.unsafe("%s on %s was cancelled at revision %d without a cause. The member says: %s"
                                         .formatted(name, member.name(), next, response.cancelReason()));
             }
             reconnect();

@@ -27,6 +27,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -200,9 +201,13 @@ public final class World implements AutoCloseable {
         return working;
     }
 
-    /** Whether no client has a request in flight. */
-    boolean isIdle() {
-        return clients.stream().allMatch(SimClient::isIdle);
+    public SimMember randomMember(RandomGenerator random) {
+        return members.get(random.nextInt(members.size()));
+    }
+
+    /** Reports that the cluster has broken a guarantee. */
+    public void unsafe(String text) {
+        findings.add(Findings.Kind.SAFETY, text);
     }
 
     /** Ends the fault phase, including random loss and delay. */
