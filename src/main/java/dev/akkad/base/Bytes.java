@@ -32,10 +32,6 @@ public final class Bytes implements Comparable<Bytes> {
         return array.length == 0 ? EMPTY : new Bytes(array, 0, array.length);
     }
 
-    public static Bytes copyOf(byte[] array) {
-        return wrap(array.clone());
-    }
-
     public static Bytes utf8(String text) {
         return wrap(text.getBytes(StandardCharsets.UTF_8));
     }

@@ -69,10 +69,6 @@ public final class PendingConnections<T> {
         return late;
     }
 
-    public int size() {
-        return sinceNanos.size();
-    }
-
     public boolean isEmpty() {
         return sinceNanos.isEmpty();
     }

@@ -566,10 +566,6 @@ public final class Machine {
         return standby.state();
     }
 
-    public int liveLeases() {
-        return leases.size();
-    }
-
     /** All leases by ascending id. */
     public List<Lease> leases() {
         return leases.all();

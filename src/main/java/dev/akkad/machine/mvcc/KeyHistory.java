@@ -224,11 +224,6 @@ final class KeyHistory {
         return size == 0;
     }
 
-    /** Whether it is just one put, which no compaction drops and every hash includes. */
-    boolean isSinglePut() {
-        return size == 1 && isLive();
-    }
-
     /** Whether a leaf can hold it without an object: it is a put, a tombstone, or a put and its tombstone. */
     boolean isPackable() {
         return size == 1 || size == 2 && !isTombstone(cells, 0) && !isLive();

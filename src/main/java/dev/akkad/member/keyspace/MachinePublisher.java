@@ -65,7 +65,6 @@ final class MachinePublisher {
             return;
         }
         machineState.publishMachine(machine);
-        env.meters().leases().bindMachine(machine::liveLeases);
         env.meters().autopilot().bindPaused(machine.meta()::isAutopilotPaused);
         env.meters()
                 .keys()

@@ -5,13 +5,12 @@ import dev.akkad.base.tls.TlsSettings;
 import dev.akkad.member.peer.remote.PeerUrls;
 import dev.akkad.server.config.SecurityReader.Port;
 import dev.akkad.server.flags.EtcdUrl;
-import dev.akkad.server.flags.FlagValues;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the TLS flags of the peer port. */
-record PeerSecurityReader(SecurityReader common, FlagValues values, PeerSettings peer, Path dataDir) {
+record PeerSecurityReader(SecurityReader common, PeerSettings peer, Path dataDir) {
     private static final Port PEER = new Port("peer", "peer-", "peer-cert-allowed-", "HTTP");
 
     TransportSecurity.@Nullable Side read(Protocols protocols) {

@@ -56,7 +56,7 @@ final class SecurityReader {
     TransportSecurity read(PeerSettings peer) {
         Protocols protocols =
                 Protocols.of(values.text("tls-min-version"), values.text("tls-max-version"), cipherSuites());
-        PeerSecurityReader peers = new PeerSecurityReader(this, values, peer, dataDir);
+        PeerSecurityReader peers = new PeerSecurityReader(this, peer, dataDir);
         TransportSecurity security = new TransportSecurity(
                 client(protocols),
                 peers.read(protocols),

@@ -7,7 +7,6 @@ import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The event loop of a simulated world: runs ready tasks one at a time, and advances time when none is ready.
@@ -49,10 +48,6 @@ public final class Loop implements AutoCloseable {
             return inTime;
         }
 
-        boolean isOver() {
-            return cancelled || done;
-        }
-
         @Override
         public int compareTo(Due other) {
             int byTime = Long.compare(at, other.at);
@@ -77,7 +72,6 @@ public final class Loop implements AutoCloseable {
     private int hosts;
     private int favourite;
     private int stepsInInstant;
-    private @Nullable Host running;
 
     /** @param broken receives internal errors of the simulation */
     public Loop(long seed, Policy policy, Consumer<String> broken) {
@@ -259,8 +253,6 @@ public final class Loop implements AutoCloseable {
         steps++;
         digest.add(now);
         digest.add(host.number());
-        Host before = running;
-        running = host;
         try {
             work.run();
         } catch (PowerCut cut) {
@@ -269,17 +261,10 @@ public final class Loop implements AutoCloseable {
             }
         } catch (Throwable e) {
             broken.accept(host + " let " + e + " escape");
-        } finally {
-            running = before;
         }
         for (Consumer<Host> callback : afterStep) {
             callback.accept(host);
         }
-    }
-
-    /** The host whose task is running; null between tasks. */
-    public @Nullable Host running() {
-        return running;
     }
 
     /** Runs one host's ready tasks while its actor system blocks during startup. */

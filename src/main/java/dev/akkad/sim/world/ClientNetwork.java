@@ -88,7 +88,7 @@ public final class ClientNetwork {
 
     /** Asks a random member; a refused connection is like a lost request. */
     public void askAny(SplittableRandom choice, Question question, Consumer<Outcome> answered) {
-        ask(world.members().get(choice.nextInt(world.members().size())), question, answered, () -> {});
+        ask(world.randomMember(choice), question, answered, () -> {});
     }
 
     /** @param arrived called when the request reaches a process; returns the check for its answer */

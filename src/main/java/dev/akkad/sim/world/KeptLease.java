@@ -43,10 +43,6 @@ public final class KeptLease {
         grant();
     }
 
-    long id() {
-        return id;
-    }
-
     public long nanos() {
         return TimeUnit.SECONDS.toNanos(seconds);
     }

@@ -118,10 +118,6 @@ final class Cluster implements AutoCloseable {
         return settings().cluster();
     }
 
-    List<String> endpoints() {
-        return settings().addresses().stream().map(Address::text).toList();
-    }
-
     /** That of the last call; empty without a login. */
     String token() {
         return client.token();

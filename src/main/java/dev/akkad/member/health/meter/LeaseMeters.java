@@ -1,7 +1,6 @@
 package dev.akkad.member.health.meter;
 
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.LongSupplier;
 
 /** Lease counts of this member. Only the leader counts renewals and expiries. */
 public final class LeaseMeters {
@@ -12,16 +11,4 @@ public final class LeaseMeters {
 
     /** The TTL of each granted lease. */
     public final Distribution ttlSeconds = Distribution.doubling(1, 24);
-
-    private volatile LongSupplier live = () -> 0;
-
-    /** How many leases there are now. */
-    public long live() {
-        return live.getAsLong();
-    }
-
-    /** Reads the gauge from a newly published machine. */
-    public void bindMachine(LongSupplier liveLeases) {
-        live = liveLeases;
-    }
 }
