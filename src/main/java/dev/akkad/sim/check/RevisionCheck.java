@@ -49,15 +49,7 @@ public final class RevisionCheck {
                 made -> made.version() == 0 ? new Action.Delete(made.key()) : new Action.Put(made.key(), made.value()));
     }
 
-    /**
-     * @param log everything committed, from revision 2 on
-     * @return a description of each violation
-     */
-    public static List<String> violations(List<Op> ops, List<Commit> log) {
-        return find(ops, log).stream().map(Violation::text).toList();
-    }
-
-    /** Like {@link #violations}, with the place of each. */
+    /** @param log everything committed, from revision 2 on */
     public static List<Violation> find(List<Op> ops, List<Commit> log) {
         RevisionCheck check = new RevisionCheck(ops, log);
         check.density();

@@ -3,7 +3,6 @@ package dev.akkad.sim.check;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -31,13 +30,7 @@ public final class WatchCheck {
     /**
      * @param log everything committed, from revision 2 on
      * @param completeTo the watch must have received everything up to this revision, 0 = no requirement
-     * @return a description of each violation
      */
-    public static List<String> violations(WatchRecord watch, List<Commit> log, long completeTo) {
-        return find(watch, log, completeTo).stream().map(Violation::text).toList();
-    }
-
-    /** Like {@link #violations}, with the place of each. */
     public static List<Violation> find(WatchRecord watch, List<Commit> log, long completeTo) {
         WatchCheck check = new WatchCheck(watch, log);
         check.wholeRevisions();
@@ -47,23 +40,6 @@ public final class WatchCheck {
         check.nothingMissingUpTo(completeTo, "at the end");
         return check.violations.stream()
                 .map(found -> Violation.at(found.revision(), watch.name() + " " + found.text()))
-                .toList();
-    }
-
-    /** Reconstructs the commits from a complete watch on all keys that started at the first revision. */
-    public static List<Commit> commits(WatchRecord watch) {
-        Map<Long, List<Action.Change>> changes = new LinkedHashMap<>();
-        for (WatchRecord.Delivery delivery : watch.deliveries()) {
-            for (WatchRecord.Seen seen : delivery.events()) {
-                changes.computeIfAbsent(seen.modRevision(), r -> new ArrayList<>())
-                        .add(
-                                seen.value() == null
-                                        ? new Action.Delete(seen.key())
-                                        : new Action.Put(seen.key(), seen.value()));
-            }
-        }
-        return changes.entrySet().stream()
-                .map(entry -> new Commit(entry.getKey(), entry.getValue()))
                 .toList();
     }
 

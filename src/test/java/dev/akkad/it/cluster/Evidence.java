@@ -5,10 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.akkad.Eventually;
 import dev.akkad.sim.check.Action;
 import dev.akkad.sim.check.Commit;
+import dev.akkad.sim.check.HistoryChecks;
 import dev.akkad.sim.check.LinearizabilityCheck;
 import dev.akkad.sim.check.Op;
-import dev.akkad.sim.check.RevisionCheck;
-import dev.akkad.sim.check.WatchCheck;
 import dev.akkad.sim.check.WatchRecord;
 import dev.akkad.sim.check.Window;
 import java.time.Duration;
@@ -39,7 +38,7 @@ public final class Evidence {
         judge(cluster, ops, watchers, (member, revision) -> {
             watchers.await(member, revision, LIMIT);
             return watchers.records(member).stream()
-                    .flatMap(record -> WatchCheck.commits(record).stream())
+                    .flatMap(record -> HistoryChecks.commits(record).stream())
                     .toList();
         });
     }
@@ -69,7 +68,7 @@ public final class Evidence {
                     .as("the log of %s", cluster.name(alive.get(i)))
                     .isEqualTo(log);
         }
-        assertThat(RevisionCheck.violations(ops, log)).as("the history").isEmpty();
+        assertThat(HistoryChecks.violations(ops, log)).as("the history").isEmpty();
         searchSamples(ops, log);
         watched.forEach(records -> judgeWatches(records, log, revision));
     }
@@ -87,7 +86,7 @@ public final class Evidence {
     private static void judgeWatches(List<WatchRecord> records, List<Commit> log, long revision) {
         for (int i = 0; i < records.size(); i++) {
             boolean last = i == records.size() - 1;
-            assertThat(WatchCheck.violations(records.get(i), log, last ? revision : 0))
+            assertThat(HistoryChecks.violations(records.get(i), log, last ? revision : 0))
                     .as("watch %d of %d", i + 1, records.size())
                     .isEmpty();
         }
@@ -100,7 +99,7 @@ public final class Evidence {
                     "%s tells its log up to revision %d".formatted(cluster.name(member), revision),
                     LIMIT,
                     () -> watch.lastRevision() >= revision);
-            return WatchCheck.commits(watch.record());
+            return HistoryChecks.commits(watch.record());
         }
     }
 

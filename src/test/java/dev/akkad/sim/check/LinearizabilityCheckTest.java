@@ -109,7 +109,7 @@ final class LinearizabilityCheckTest {
             damaged.set(victim, older(damaged.get(victim)));
 
             if (check(damaged) == Verdict.ILLEGAL) {
-                assertThat(RevisionCheck.violations(damaged, made.log())).isNotEmpty();
+                assertThat(HistoryChecks.violations(damaged, made.log())).isNotEmpty();
             }
         });
     }

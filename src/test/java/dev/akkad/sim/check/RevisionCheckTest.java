@@ -21,7 +21,7 @@ final class RevisionCheckTest {
         assertThat(LongStream.range(0, 200).boxed()).allSatisfy(seed -> {
             Histories.Made made = Histories.sound(seed, 60, 5);
 
-            assertThat(RevisionCheck.violations(made.ops(), made.log())).isEmpty();
+            assertThat(HistoryChecks.violations(made.ops(), made.log())).isEmpty();
         });
     }
 
@@ -29,7 +29,7 @@ final class RevisionCheckTest {
     void anAcknowledgedWriteMustBeInTheLog() {
         List<Op> ops = List.of(op(0, 1, PUT_A, wrote(2)));
 
-        assertThat(RevisionCheck.violations(ops, List.of()))
+        assertThat(HistoryChecks.violations(ops, List.of()))
                 .singleElement()
                 .asString()
                 .contains("lost");
@@ -39,14 +39,14 @@ final class RevisionCheckTest {
     void anAcknowledgedWriteMustMatchTheLogAtItsRevision() {
         List<Op> ops = List.of(op(0, 1, PUT_A, wrote(2)));
 
-        assertThat(RevisionCheck.violations(ops, List.of(put(2, "a", "other")))).isNotEmpty();
+        assertThat(HistoryChecks.violations(ops, List.of(put(2, "a", "other")))).isNotEmpty();
     }
 
     @Test
     void twoWritesCannotShareARevision() {
         List<Op> ops = List.of(op(0, 9, PUT_A, wrote(2)), op(1, 9, PUT_B, wrote(2)));
 
-        assertThat(RevisionCheck.violations(ops, List.of(put(2, "a", "v1"))))
+        assertThat(HistoryChecks.violations(ops, List.of(put(2, "a", "v1"))))
                 .anyMatch(text -> text.contains("belongs to two"));
     }
 
@@ -54,9 +54,9 @@ final class RevisionCheckTest {
     void anUnansweredWriteHappensAtMostOnce() {
         List<Op> ops = List.of(op(0, 1, PUT_A, null));
 
-        assertThat(RevisionCheck.violations(ops, List.of())).isEmpty();
-        assertThat(RevisionCheck.violations(ops, List.of(put(2, "a", "v1")))).isEmpty();
-        assertThat(RevisionCheck.violations(ops, List.of(put(2, "a", "v1"), put(3, "a", "v1"))))
+        assertThat(HistoryChecks.violations(ops, List.of())).isEmpty();
+        assertThat(HistoryChecks.violations(ops, List.of(put(2, "a", "v1")))).isEmpty();
+        assertThat(HistoryChecks.violations(ops, List.of(put(2, "a", "v1"), put(3, "a", "v1"))))
                 .anyMatch(text -> text.contains("twice"));
     }
 
@@ -65,9 +65,9 @@ final class RevisionCheckTest {
         List<Op> ops = List.of(op(0, 1, PUT_A, wrote(2)), op(2, 3, Action.Write.delete("a"), null));
         Commit deletion = new Commit(3, List.of(new Action.Delete("a")));
 
-        assertThat(RevisionCheck.violations(ops, List.of(put(2, "a", "v1"), deletion)))
+        assertThat(HistoryChecks.violations(ops, List.of(put(2, "a", "v1"), deletion)))
                 .isEmpty();
-        assertThat(RevisionCheck.violations(ops.subList(0, 1), List.of(put(2, "a", "v1"), deletion)))
+        assertThat(HistoryChecks.violations(ops.subList(0, 1), List.of(put(2, "a", "v1"), deletion)))
                 .anyMatch(text -> text.contains("nobody asked"));
     }
 
@@ -75,7 +75,7 @@ final class RevisionCheckTest {
     void aReadSeesWhatWasAnsweredBefore() {
         List<Op> ops = List.of(op(0, 1, PUT_A, wrote(2)), op(5, 6, READ, absent(1)));
 
-        assertThat(RevisionCheck.violations(ops, List.of(put(2, "a", "v1"))))
+        assertThat(HistoryChecks.violations(ops, List.of(put(2, "a", "v1"))))
                 .singleElement()
                 .asString()
                 .contains("stale");
@@ -85,14 +85,14 @@ final class RevisionCheckTest {
     void aReadShowsTheStateOfItsRevision() {
         List<Op> ops = List.of(op(0, 1, PUT_A, wrote(2)), op(5, 6, READ, found(2, "a", "v0", 2, 2, 1)));
 
-        assertThat(RevisionCheck.violations(ops, List.of(put(2, "a", "v1")))).hasSize(1);
+        assertThat(HistoryChecks.violations(ops, List.of(put(2, "a", "v1")))).hasSize(1);
     }
 
     @Test
     void aWriteIsOrderedAfterEarlierResponses() {
         List<Op> ops = List.of(op(0, 1, PUT_A, wrote(3)), op(5, 6, PUT_B, wrote(2)));
 
-        assertThat(RevisionCheck.violations(ops, List.of(put(2, "a", "v2"), put(3, "a", "v1"))))
+        assertThat(HistoryChecks.violations(ops, List.of(put(2, "a", "v2"), put(3, "a", "v1"))))
                 .anyMatch(text -> text.contains("stale"));
     }
 
@@ -106,9 +106,9 @@ final class RevisionCheckTest {
         Op elsewhere = new Op(7, "m2", local, absent(1), 6, 7);
         List<Commit> log = List.of(put(2, "a", "v1"));
 
-        assertThat(RevisionCheck.violations(List.of(write, old, current, elsewhere), log))
+        assertThat(HistoryChecks.violations(List.of(write, old, current, elsewhere), log))
                 .isEmpty();
-        assertThat(RevisionCheck.violations(List.of(write, old, current, backwards), log))
+        assertThat(HistoryChecks.violations(List.of(write, old, current, backwards), log))
                 .singleElement()
                 .asString()
                 .contains("went back");
@@ -118,7 +118,7 @@ final class RevisionCheckTest {
     void revisionsAreDense() {
         List<Op> ops = List.of(op(0, 1, PUT_A, wrote(3)));
 
-        assertThat(RevisionCheck.violations(ops, List.of(put(3, "a", "v1")))).isNotEmpty();
+        assertThat(HistoryChecks.violations(ops, List.of(put(3, "a", "v1")))).isNotEmpty();
     }
 
     @Test
@@ -127,7 +127,7 @@ final class RevisionCheckTest {
         List<Op> ops = List.of(op(0, 1, PUT_A, wrote(2)), op(3, 4, swap, new Result.Wrote(2, false, false)));
         List<Op> wrong = List.of(op(0, 1, swap, new Result.Wrote(1, false, false)));
 
-        assertThat(RevisionCheck.violations(ops, List.of(put(2, "a", "v1")))).isEmpty();
-        assertThat(RevisionCheck.violations(wrong, List.of())).hasSize(1);
+        assertThat(HistoryChecks.violations(ops, List.of(put(2, "a", "v1")))).isEmpty();
+        assertThat(HistoryChecks.violations(wrong, List.of())).hasSize(1);
     }
 }

@@ -102,7 +102,7 @@ final class WatchCheckTest {
         WatchRecord watch =
                 new WatchRecord("w", "a", "b", 3, true, List.of(at(3, new Seen("a", "v2", 2, 3, 2, "v1")), at(4, A3)));
 
-        assertThat(WatchCheck.violations(watch, LOG, 4)).anyMatch(text -> text.contains("never happened"));
+        assertThat(HistoryChecks.violations(watch, LOG, 4)).anyMatch(text -> text.contains("never happened"));
     }
 
     @Test
@@ -110,7 +110,7 @@ final class WatchCheckTest {
         WatchRecord watch =
                 new WatchRecord("w", "a", "z", 1, false, List.of(at(3, A1, A2), at(4, A3, B3), at(5, A_GONE)));
 
-        assertThat(WatchCheck.commits(watch)).isEqualTo(LOG);
+        assertThat(HistoryChecks.commits(watch)).isEqualTo(LOG);
     }
 
     private static Delivery at(long revision, Seen... events) {
@@ -119,6 +119,6 @@ final class WatchCheckTest {
 
     private static List<String> check(long startRevision, Delivery... deliveries) {
         WatchRecord watch = new WatchRecord("w", "a", "z", startRevision, false, List.of(deliveries));
-        return WatchCheck.violations(watch, LOG, 5);
+        return HistoryChecks.violations(watch, LOG, 5);
     }
 }
