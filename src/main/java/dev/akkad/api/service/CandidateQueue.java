@@ -26,7 +26,8 @@ record CandidateQueue(KeyRange keys) {
     private static final int HEX = 16;
 
     static CandidateQueue named(ByteString name) {
-        return new CandidateQueue(new KeyRange(ByteStrings.bytes(name.concat(SEPARATOR)), ByteStrings.bytes(name.concat(AFTER_SEPARATOR))));
+        return new CandidateQueue(new KeyRange(
+                ByteStrings.bytes(name.concat(SEPARATOR)), ByteStrings.bytes(name.concat(AFTER_SEPARATOR))));
     }
 
     Bytes seat(long lease) {

@@ -36,7 +36,8 @@ public record BackupLocation(Path file, String member) {
      */
     static Duration firstReportWithin(Path file) {
         try {
-            Duration given = GoDuration.parse(YamlText.settings(Files.readAllBytes(file)).getOrDefault("stale-after", "0"));
+            Duration given =
+                    GoDuration.parse(YamlText.settings(Files.readAllBytes(file)).getOrDefault("stale-after", "0"));
             return given.toMillis() > 0 && given.compareTo(STALE_AFTER) < 0 ? given : STALE_AFTER;
         } catch (IOException | IllegalArgumentException e) {
             return STALE_AFTER;

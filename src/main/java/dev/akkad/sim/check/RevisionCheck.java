@@ -131,10 +131,13 @@ public final class RevisionCheck {
         compareAnswers(answers.remove(1L), 1);
         for (Commit commit : log) {
             state.apply(commit.changes());
-            changesByRevision.put(commit.revision(), commit.changes().stream()
-                    .map(change -> Objects.requireNonNullElse(
-                            state.version(change.key()), new Result.Version(change.key(), "", 0, commit.revision(), 0)))
-                    .toList());
+            changesByRevision.put(
+                    commit.revision(),
+                    commit.changes().stream()
+                            .map(change -> Objects.requireNonNullElse(
+                                    state.version(change.key()),
+                                    new Result.Version(change.key(), "", 0, commit.revision(), 0)))
+                            .toList());
             explain(commit);
             compareAnswers(answers.remove(commit.revision()), commit.revision());
         }
@@ -212,19 +215,14 @@ public final class RevisionCheck {
                     violations.add(Violation.of(
                             op,
                             "the answer to %s is not the data of revision %d: it %s"
-                                    .formatted(
-                                            op.call(),
-                                            revision,
-                                            Prose.difference(expected, found.versions()))));
+                                    .formatted(op.call(), revision, Prose.difference(expected, found.versions()))));
                 }
             } else if (op.action() instanceof Action.Write write && op.result() instanceof Result.Wrote wrote) {
                 boolean holds = holds(write, revision);
-                if (holds != wrote.succeeded()
-                        || holds && !history.changesNothing(write.changes(), revision)) {
+                if (holds != wrote.succeeded() || holds && !history.changesNothing(write.changes(), revision)) {
                     violations.add(Violation.of(
                             op,
-                            "%s changed nothing, which contradicts the state at revision %d"
-                                    .formatted(op, revision)));
+                            "%s changed nothing, which contradicts the state at revision %d".formatted(op, revision)));
                 }
             }
         }

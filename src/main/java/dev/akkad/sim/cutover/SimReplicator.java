@@ -71,7 +71,7 @@ final class SimReplicator {
         world.clientNetwork().askAny(random, new Question.Submit(change), outcome -> {
             if (outcome instanceof Outcome.Done) {
                 world.unsafe("the cluster accepted a %s from an outdated replicator, which named the state %d"
-                                        .formatted(change.getClass().getSimpleName(), stateId));
+                        .formatted(change.getClass().getSimpleName(), stateId));
             } else {
                 world.tally().count("outdated changes refused");
             }

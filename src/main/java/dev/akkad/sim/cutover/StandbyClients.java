@@ -136,7 +136,7 @@ final class StandbyClients {
     private void forbid(boolean happened, String what, Object call) {
         if (happened) {
             world.unsafe("a %s %s. The cluster's mode is %s"
-                                    .formatted(call.getClass().getSimpleName(), what, EnumNames.of(model.mode())));
+                    .formatted(call.getClass().getSimpleName(), what, EnumNames.of(model.mode())));
         }
     }
 }

@@ -170,7 +170,7 @@ public final class Recovery {
         done = done && serves(core, who, world.servesWithinNanos());
         if (lease.isLost()) {
             world.unsafe("with %s, a lease of %d s expired, although its keep-alives went to a sound majority"
-                                    .formatted(harm, TimeUnit.NANOSECONDS.toSeconds(lease.nanos())));
+                    .formatted(harm, TimeUnit.NANOSECONDS.toSeconds(lease.nanos())));
         }
         lease.release();
         others.forEach(SimMember::crash);

@@ -143,8 +143,8 @@ public final class Administrator {
                         outcome -> {
                             if (outcome instanceof Outcome.Done
                                     && !member.disk().isWiped()) {
-                                world.unsafe("%s served %s, although authentication is on"
-                                                        .formatted(member.name(), who));
+                                world.unsafe(
+                                        "%s served %s, although authentication is on".formatted(member.name(), who));
                             } else {
                                 world.tally().count("strangers refused");
                             }

@@ -52,8 +52,7 @@ public final class Compactor {
     void compactTo(long revision) {
         if (revision > 0) {
             asked = Math.max(asked, revision);
-            SimMember member =
-                    world.randomMember(random);
+            SimMember member = world.randomMember(random);
             // With tiny batches a physical compaction may legitimately outlast the request's time-out.
             boolean isPhysical =
                     random.nextBoolean() && world.options().of(Setting.COMPACTION_BATCH) >= PHYSICAL_BATCH_MIN;

@@ -76,7 +76,7 @@ public final class KeptLease {
                     && world.options().of(Setting.CLIENT_LOSS_PERMILLE) == 0;
             if (isReliable && quiet > 2 * nanos()) {
                 world.unsafe("lease %x of %d s expired, although its keep-alives went to a sound majority"
-                                        .formatted(id, seconds));
+                        .formatted(id, seconds));
             }
             release();
             next.run();

@@ -55,7 +55,7 @@ public final class LocalReader {
     private void check(SimMember member, long revision, long lowest) {
         if (revision < lowest) {
             world.unsafe("%s went back in time: it answered a read at revision %d, although it must know revision %d"
-                                    .formatted(member.name(), revision, lowest));
+                    .formatted(member.name(), revision, lowest));
         }
     }
 }

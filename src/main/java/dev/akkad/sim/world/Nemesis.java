@@ -73,11 +73,16 @@ public final class Nemesis {
         actions.put(Fault.DISK_STALL, this::stall);
         actions.put(Fault.DISK_FULL, this::fill);
         actions.put(Fault.SMALL_VOLUME, this::shrinkVolume);
-        actions.put(Fault.JOURNAL_FAILS, () -> world.randomMember(random).trouble().failNext(File.JOURNAL, random.nextBoolean()));
-        actions.put(Fault.STORE_FAILS, () -> world.randomMember(random).trouble().failNext(File.STORE, random.nextBoolean()));
+        actions.put(
+                Fault.JOURNAL_FAILS,
+                () -> world.randomMember(random).trouble().failNext(File.JOURNAL, random.nextBoolean()));
+        actions.put(
+                Fault.STORE_FAILS,
+                () -> world.randomMember(random).trouble().failNext(File.STORE, random.nextBoolean()));
         actions.put(Fault.BIT_ROT, this::rot);
         actions.put(
-                Fault.CLOCK_JUMP, () -> world.randomMember(random).clock().jump(random.nextInt(-JUMP_MILLIS_MAX, JUMP_MILLIS_MAX)));
+                Fault.CLOCK_JUMP,
+                () -> world.randomMember(random).clock().jump(random.nextInt(-JUMP_MILLIS_MAX, JUMP_MILLIS_MAX)));
         actions.put(Fault.KILL_RAFT_MEMBER, () -> kill(ActorKind.RAFT_MEMBER));
         actions.put(Fault.KILL_RAFT_JOURNAL, () -> kill(ActorKind.RAFT_JOURNAL));
         actions.put(Fault.KILL_KEYSPACE, () -> kill(ActorKind.KEYSPACE));
@@ -164,7 +169,10 @@ public final class Nemesis {
     }
 
     private SimMember leader() {
-        return world.members().stream().filter(SimMember::leads).findFirst().orElseGet(() -> world.randomMember(random));
+        return world.members().stream()
+                .filter(SimMember::leads)
+                .findFirst()
+                .orElseGet(() -> world.randomMember(random));
     }
 
     private SimMember leaderOrRandom() {

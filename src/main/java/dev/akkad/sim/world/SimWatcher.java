@@ -146,13 +146,13 @@ public final class SimWatcher {
                 world.tally().count("watches met a compaction");
                 if (gone <= next || gone > world.compactionAsked()) {
                     world.unsafe("%s on %s was cancelled at %d as compacted to %d, but only %d was asked for"
-                                            .formatted(name, member.name(), next, gone, world.compactionAsked()));
+                            .formatted(name, member.name(), next, gone, world.compactionAsked()));
                 }
                 next = gone;
             } else {
                 // Real clients treat this as final and do not resume.
                 world.unsafe("%s on %s was cancelled at revision %d without a cause. The member says: %s"
-                                        .formatted(name, member.name(), next, response.cancelReason()));
+                        .formatted(name, member.name(), next, response.cancelReason()));
             }
             reconnect();
         }

@@ -14,7 +14,9 @@ public final class HistoryChecks {
     }
 
     public static List<String> violations(WatchRecord watch, List<Commit> log, long completeTo) {
-        return WatchCheck.find(watch, log, completeTo).stream().map(Violation::text).toList();
+        return WatchCheck.find(watch, log, completeTo).stream()
+                .map(Violation::text)
+                .toList();
     }
 
     /** Reconstructs the commits from a complete watch on all keys that started at the first revision. */

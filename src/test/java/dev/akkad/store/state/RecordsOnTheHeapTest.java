@@ -63,7 +63,10 @@ final class RecordsOnTheHeapTest {
         apply(i -> new AuthRequest.UserAdd("first", HASH, false));
         apply(i -> new AuthRequest.UserGrantRole("first", "shared0"));
 
-        measure("users", i -> new AuthRequest.UserAdd("u" + i, Bytes.wrap(HASH.unsafeArray().clone()), false));
+        measure(
+                "users",
+                i -> new AuthRequest.UserAdd(
+                        "u" + i, Bytes.wrap(HASH.unsafeArray().clone()), false));
         measure(
                 "roles in use",
                 i -> new AuthRequest.RoleAdd("r" + i),

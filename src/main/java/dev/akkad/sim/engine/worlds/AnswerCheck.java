@@ -136,13 +136,12 @@ final class AnswerCheck {
         long made = Messages.made(response);
         if (request instanceof TxnRequest txn
                 && response instanceof TxnResponse done
-                && !takesItsBranches(txn, done, made > 0 ? made - 1 : done.getHeader().getRevision())) {
+                && !takesItsBranches(
+                        txn, done, made > 0 ? made - 1 : done.getHeader().getRevision())) {
             return false;
         }
         if (made > 0) {
-            return isFresh(made, floorAtCall + 1)
-                    && claimed.add(made)
-                    && couldHaveMade(request, made);
+            return isFresh(made, floorAtCall + 1) && claimed.add(made) && couldHaveMade(request, made);
         }
         if (request instanceof TxnRequest txn && response instanceof TxnResponse done) {
             long revision = done.getHeader().getRevision();
@@ -155,12 +154,12 @@ final class AnswerCheck {
                             .filter(i -> ops.get(i).hasRequestRange())
                             .allMatch(i -> shows(
                                     ops.get(i).getRequestRange(),
-                                    done.getResponses(i).getResponseRange(), revision));
+                                    done.getResponses(i).getResponseRange(),
+                                    revision));
         }
         if (request instanceof DeleteRangeRequest delete && response instanceof DeleteRangeResponse none) {
             long revision = none.getHeader().getRevision();
-            return isFresh(revision, floorAtCall)
-                    && history.changesNothing(writes(delete, revision), revision);
+            return isFresh(revision, floorAtCall) && history.changesNothing(writes(delete, revision), revision);
         }
         return true;
     }
@@ -271,7 +270,10 @@ final class AnswerCheck {
             // It also deletes what its own transaction has put.
             writes.stream()
                     .map(Action.Change::key)
-                    .filter(key -> covers(delete.getKey(), delete.getRangeEnd(), ByteString.copyFrom(key, StandardCharsets.ISO_8859_1)))
+                    .filter(key -> covers(
+                            delete.getKey(),
+                            delete.getRangeEnd(),
+                            ByteString.copyFrom(key, StandardCharsets.ISO_8859_1)))
                     .forEach(keys::add);
             keys.forEach(key -> writes.add(new Action.Delete(key)));
         }

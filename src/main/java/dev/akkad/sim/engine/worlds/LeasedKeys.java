@@ -134,14 +134,18 @@ final class LeasedKeys {
 
     private List<KeyValue> written(Message request, Message response) {
         if (response instanceof LockResponse lock) {
-            return history.lastPut(AnswerCheck.latin1(lock.getKey()), lock.getHeader().getRevision());
+            return history.lastPut(
+                    AnswerCheck.latin1(lock.getKey()), lock.getHeader().getRevision());
         }
         if (response instanceof CampaignResponse won) {
-            return history.lastPut(AnswerCheck.latin1(won.getLeader().getKey()), won.getHeader().getRevision());
+            return history.lastPut(
+                    AnswerCheck.latin1(won.getLeader().getKey()),
+                    won.getHeader().getRevision());
         }
         if (request instanceof ProclaimRequest proclaim && response instanceof ProclaimResponse done) {
             return history.lastPut(
-                    AnswerCheck.latin1(proclaim.getLeader().getKey()), done.getHeader().getRevision());
+                    AnswerCheck.latin1(proclaim.getLeader().getKey()),
+                    done.getHeader().getRevision());
         }
         return history.changesAt(Messages.made(response));
     }

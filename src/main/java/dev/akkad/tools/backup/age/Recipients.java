@@ -83,8 +83,8 @@ public final class Recipients {
     public long id() {
         return keys.isEmpty()
                 ? 0
-                : ByteBuffer.wrap(Checksums.sha256()
-                                .digest(String.join(",", keys).getBytes(StandardCharsets.UTF_8)))
+                : ByteBuffer.wrap(
+                                Checksums.sha256().digest(String.join(",", keys).getBytes(StandardCharsets.UTF_8)))
                         .getLong();
     }
 

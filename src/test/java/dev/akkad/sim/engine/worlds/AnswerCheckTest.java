@@ -168,9 +168,14 @@ final class AnswerCheckTest {
 
     @Test
     void aPutThatIgnoresItsValueKeepsTheOldOne() {
-        assertThat(check.unclaimedAfter(2, put("").toBuilder().setIgnoreValue(true).build())).isZero();
-        AnswerCheck ofKept = withThirdRevision(at(2).toBuilder().setModRevision(3).setVersion(2).build());
-        assertThat(ofKept.unclaimedAfter(2, put("").toBuilder().setIgnoreValue(true).build())).isEqualTo(3);
+        assertThat(check.unclaimedAfter(
+                        2, put("").toBuilder().setIgnoreValue(true).build()))
+                .isZero();
+        AnswerCheck ofKept = withThirdRevision(
+                at(2).toBuilder().setModRevision(3).setVersion(2).build());
+        assertThat(ofKept.unclaimedAfter(
+                        2, put("").toBuilder().setIgnoreValue(true).build()))
+                .isEqualTo(3);
     }
 
     @Test
@@ -179,13 +184,22 @@ final class AnswerCheckTest {
         TxnRequest.Builder txn = TxnRequest.newBuilder();
         txn.addSuccessBuilder().setRequestPut(put("v").toBuilder().setKey(other));
         txn.addSuccessBuilder().getRequestDeleteRangeBuilder().setKey(KEY);
-        txn.addSuccessBuilder().getRequestDeleteRangeBuilder().setKey(KEY).setRangeEnd(ByteString.copyFrom(new byte[1]));
-        KeyValue written = KeyValue.newBuilder().setKey(other).setValue(ByteString.copyFromUtf8("v")).setVersion(1).build();
+        txn.addSuccessBuilder()
+                .getRequestDeleteRangeBuilder()
+                .setKey(KEY)
+                .setRangeEnd(ByteString.copyFrom(new byte[1]));
+        KeyValue written = KeyValue.newBuilder()
+                .setKey(other)
+                .setValue(ByteString.copyFromUtf8("v"))
+                .setVersion(1)
+                .build();
         KeyValue deleted = KeyValue.newBuilder().setKey(KEY).build();
         KeyValue otherDeleted = KeyValue.newBuilder().setKey(other).build();
 
-        assertThat(withThirdRevision(written, deleted, otherDeleted).unclaimedAfter(2, txn.build())).isEqualTo(3);
-        assertThat(withThirdRevision(written, deleted).unclaimedAfter(2, txn.build())).isZero();
+        assertThat(withThirdRevision(written, deleted, otherDeleted).unclaimedAfter(2, txn.build()))
+                .isEqualTo(3);
+        assertThat(withThirdRevision(written, deleted).unclaimedAfter(2, txn.build()))
+                .isZero();
     }
 
     private AnswerCheck withThirdRevision(KeyValue... changes) {
