@@ -34,7 +34,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Puts each call of the user's program in the terms of the {@link CommittedHistory}, and asks whether its answer fits. */
+/** Compares each answer to the user's program with the {@link CommittedHistory}, in whose terms it puts the call. */
 final class AnswerCheck {
     private static final Comparator<ByteString> KEY_ORDER = ByteString.unsignedLexicographicalComparator();
     private static final ByteString TO_THE_END = ByteString.copyFrom(new byte[1]);
