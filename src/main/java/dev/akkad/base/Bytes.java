@@ -32,10 +32,6 @@ public final class Bytes implements Comparable<Bytes> {
         return array.length == 0 ? EMPTY : new Bytes(array, 0, array.length);
     }
 
-    public static Bytes copyOf(byte[] array) {
-        return wrap(array.clone());
-    }
-
     public static Bytes utf8(String text) {
         return wrap(text.getBytes(StandardCharsets.UTF_8));
     }
@@ -91,6 +87,16 @@ public final class Bytes implements Comparable<Bytes> {
         byte[] longer = new byte[length + 1];
         copyTo(longer, 0);
         return wrap(longer);
+    }
+
+    /** The range end for the keys with this prefix, as etcd writes it: one zero byte if no key follows them. */
+    public Bytes prefixEnd() {
+        byte[] end = toByteArray();
+        int last = end.length - 1;
+        while (last >= 0 && ++end[last] == 0) {
+            last--;
+        }
+        return last < 0 ? of(0) : wrap(Arrays.copyOf(end, last + 1));
     }
 
     public byte[] toByteArray() {

@@ -1,5 +1,6 @@
 package dev.akkad.machine;
 
+import dev.akkad.base.BigEndian;
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.auth.Accounts;
 import dev.akkad.machine.auth.Permission;
@@ -11,7 +12,7 @@ import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
-import dev.akkad.machine.storage.MachineStore;
+import dev.akkad.machine.storage.HashedStore;
 import dev.akkad.machine.storage.MachineStore.Bucket;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -26,19 +27,19 @@ final class AuthApplier {
     private static final Bytes ENABLED = Bytes.utf8("authEnabled");
     private static final Bytes REVISION = Bytes.utf8("authRevision");
 
-    private final MachineStore store;
+    private final HashedStore store;
     private final Keyspace keyspace;
     private volatile Accounts accounts;
     private long index;
     private List<AuthChange> changes = new ArrayList<>();
 
-    AuthApplier(MachineStore store, Keyspace keyspace) {
+    AuthApplier(HashedStore store, Keyspace keyspace) {
         this.store = store;
         this.keyspace = keyspace;
         this.accounts = load(store);
     }
 
-    private static Accounts load(MachineStore store) {
+    private static Accounts load(HashedStore store) {
         List<User> users = new ArrayList<>();
         store.scan(Bucket.AUTH_USERS, (name, encoded) -> users.add(User.decode(encoded)));
         List<Role> roles = new ArrayList<>();
@@ -104,7 +105,7 @@ final class AuthApplier {
         source.users().forEach(this::stored);
         source.roles().forEach(role -> store.put(Bucket.AUTH_ROLES, Bytes.utf8(role.name()), role.encode()));
         store.put(Bucket.AUTH, ENABLED, Bytes.of(source.isEnabled() ? 1 : 0));
-        store.put(Bucket.AUTH, REVISION, bigEndian(source.revision()));
+        store.put(Bucket.AUTH, REVISION, Bytes.wrap(BigEndian.of(source.revision())));
         accounts = source;
         changes.add(new AuthChange.RightsChanged());
     }
@@ -277,18 +278,10 @@ final class AuthApplier {
     /** Every change increments the auth revision, so that callers authorized earlier are checked again. */
     private Outcome changed(Accounts changed) {
         long revision = accounts.revision() + 1;
-        store.put(Bucket.AUTH, REVISION, bigEndian(revision));
+        store.put(Bucket.AUTH, REVISION, Bytes.wrap(BigEndian.of(revision)));
         accounts = changed.at(revision);
         changes.add(new AuthChange.RightsChanged());
         return done();
-    }
-
-    private static Bytes bigEndian(long number) {
-        byte[] bytes = new byte[Long.BYTES];
-        for (int i = 0; i < Long.BYTES; i++) {
-            bytes[i] = (byte) (number >>> (Long.SIZE - Byte.SIZE * (i + 1)));
-        }
-        return Bytes.wrap(bytes);
     }
 
     private static long number(Bytes bigEndian) {

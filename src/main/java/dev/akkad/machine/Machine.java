@@ -92,7 +92,7 @@ public final class Machine {
 
         this.compactions = new CompactionRecords(store);
         this.keyspace = new BoundedLoad(store, settings.heapBytesMax()).load(compactions.load(), leases);
-        MachineStore records = HashedStore.over(store, stateHashes);
+        HashedStore records = HashedStore.over(store, stateHashes);
         this.alarms = new Alarms(records);
         this.members = new Members(records, settings.learnersMax());
         this.kv = new KvApplier(keyspace, leases);
@@ -520,6 +520,11 @@ public final class Machine {
         return backup.get();
     }
 
+    /** Whether it has applied an entry of that term or a later one, and all entries up to that index. */
+    public boolean hasApplied(long term, long index) {
+        return appliedTerm >= term && appliedIndex >= index;
+    }
+
     public long appliedTerm() {
         return appliedTerm;
     }
@@ -559,10 +564,6 @@ public final class Machine {
 
     public StandbyState standby() {
         return standby.state();
-    }
-
-    public int liveLeases() {
-        return leases.size();
     }
 
     /** All leases by ascending id. */
