@@ -33,8 +33,8 @@ final class HttpCallTest {
             var unused = request.respond(status, "text/plain", new String(request.body(), UTF_8));
         };
         try (SimpleServer server = new SimpleServer("test", new InetSocketAddress("127.0.0.1", 0), echo)) {
-            HttpCall call =
-                    new HttpCall("POST", url(server.address().getPort()), Duration.ofMinutes(1)).body("text/plain", text);
+            HttpCall call = new HttpCall("POST", url(server.address().getPort()), Duration.ofMinutes(1))
+                    .body("text/plain", text);
 
             assertThat(call.text()).isEqualTo(text);
             assertThat(call.status()).isEqualTo(status);

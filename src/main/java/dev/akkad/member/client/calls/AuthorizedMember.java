@@ -105,7 +105,8 @@ final class AuthorizedMember implements MemberAccess {
         guarded(
                 Privilege.AUTHENTICATED,
                 reply,
-                principal -> node.leaseCalls.timeToLive(principal, leaseId, keys, authorizingResponse(principal, reply)));
+                principal ->
+                        node.leaseCalls.timeToLive(principal, leaseId, keys, authorizingResponse(principal, reply)));
     }
 
     @Override

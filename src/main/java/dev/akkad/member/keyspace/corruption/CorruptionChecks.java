@@ -489,7 +489,9 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
 
     private HashTally tally(Comparison of, HashRound round) {
         return new HashTally(
-                round, new IndependentHashes(self, responder.origin(of.machine), round.answers()), of.machine.members());
+                round,
+                new IndependentHashes(self, responder.origin(of.machine), round.answers()),
+                of.machine.members());
     }
 
     private void judgeCompaction(Comparison of, HashRound round) {
