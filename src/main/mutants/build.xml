@@ -21,7 +21,7 @@
   <target name="patch" unless="mutants.current">
     <delete dir="${work}" />
     <delete file="${work}.jar" />
-    <java classname="dev.akkad.sim.patch.Patcher" classpath="${project.build.outputDirectory}" dir="${basedir}"
+    <java classname="dev.akkad.sim.patch.Patcher" classpath="${classpath}" dir="${basedir}"
         fork="true" errorproperty="stale" resultproperty="status">
       <jvmarg value="-XX:TieredStopAtLevel=1" />
       <arg value="src/main/mutants" />
@@ -41,7 +41,7 @@
         release="${maven.compiler.release}" encoding="UTF-8" nowarn="true" includeantruntime="false">
       <compilerarg value="-proc:none" />
     </javac>
-    <java classname="dev.akkad.sim.patch.Describer" classpath="${project.build.outputDirectory}" dir="${basedir}"
+    <java classname="dev.akkad.sim.patch.Describer" classpath="${classpath}" dir="${basedir}"
         fork="true" failonerror="true">
       <arg value="src/main/mutants" />
       <arg value="${project.build.sourceDirectory}" />

@@ -13,6 +13,7 @@ import dev.akkad.raft.Message.ReadIndexRequest;
 import dev.akkad.raft.Message.ReadIndexResponse;
 import dev.akkad.raft.Message.TimeoutNow;
 import dev.akkad.raft.Step.ReadDropped;
+import dev.akkad.raft.Step.ReadReady;
 import java.util.Collections;
 import java.util.List;
 
@@ -115,6 +116,11 @@ final class Follower extends Role {
     }
 
     @Override
+    void onPersisted() {
+        replica.commitAnnounced();
+    }
+
+    @Override
     void onVoteGranted(long candidate) {
         resetElectionTimer();
     }
@@ -172,14 +178,15 @@ final class Follower extends Role {
             super.onReadIndex(context);
         } else {
             reads.add(context, core.ticks());
-            core.out.send(new ReadIndexRequest(core.term(), core.id(), leader, context));
+            core.out.send(new ReadIndexRequest(core.term(), core.id(), leader, context, true));
         }
     }
 
     @Override
     void onReadIndexResponse(ReadIndexResponse response) {
         if (response.from() == leader && reads.remove(response.context())) {
-            core.out.read(response.context(), response.index());
+            long index = Math.max(response.index(), response.announced());
+            core.out.read(new ReadReady(response.context(), index, response.index()));
         }
     }
 

@@ -30,6 +30,14 @@ public sealed interface Input {
     /** Requests the index that must be applied before a linearizable read; the result carries {@code context}. */
     record ReadIndex(long context) implements Input {}
 
+    /** Begins a heartbeat round for the reads that wait, although an earlier round is still open. */
+    enum BeginRound implements Input {
+        INSTANCE
+    }
+
+    /** Whether this leader should let its followers commit, for the rest of its term; see {@link Announcer}. */
+    record Announce(boolean isWanted) implements Input {}
+
     /** All events of steps up to {@link Step#sequence} {@code sequence} are durable. */
     record Persisted(long sequence) implements Input {}
 

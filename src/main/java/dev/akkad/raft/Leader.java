@@ -11,11 +11,9 @@ import dev.akkad.raft.Message.Heartbeat;
 import dev.akkad.raft.Message.HeartbeatResponse;
 import dev.akkad.raft.Message.InstallSnapshot;
 import dev.akkad.raft.Message.ReadIndexRequest;
-import dev.akkad.raft.Message.ReadIndexResponse;
 import dev.akkad.raft.Message.TimeoutNow;
 import dev.akkad.raft.RaftEvent.EntriesAppended;
 import dev.akkad.raft.Step.LeadershipYielded;
-import dev.akkad.raft.Step.ReadDropped;
 import dev.akkad.raft.Step.YieldedWhileLoading;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +27,8 @@ import java.util.List;
  */
 final class Leader extends Role {
     private final Replication replication;
-    private final ReadQueue reads = new ReadQueue();
+    private final Announcer announcer;
+    private final LeaderReads reads;
     private final long firstIndex;
     private final DiskLag diskLag;
     private int heartbeatElapsedTicks;
@@ -51,7 +50,9 @@ final class Leader extends Role {
 
     Leader(Core core) {
         super(core);
-        replication = new Replication(core);
+        announcer = new Announcer(core);
+        replication = new Replication(core, announcer);
+        reads = new LeaderReads(core, replication, announcer, this::hasCommittedInTerm);
         diskLag = new DiskLag(core, replication);
         firstIndex = core.log.lastIndex() + 1;
     }
@@ -76,6 +77,14 @@ final class Leader extends Role {
         return replication;
     }
 
+    LeaderReads reads() {
+        return reads;
+    }
+
+    Announcer announcer() {
+        return announcer;
+    }
+
     /** The target of the current leadership transfer, 0 = none. */
     long transferTo() {
         return transferTo;
@@ -92,11 +101,7 @@ final class Leader extends Role {
     void onExit() {
         core.pair.hasLed();
         core.expectLeader();
-        for (ReadQueue.Read read : reads.drain()) {
-            if (read.from() == core.id()) {
-                core.out.signal(new ReadDropped(read.context()));
-            }
-        }
+        reads.dropAll();
     }
 
     @Override
@@ -132,6 +137,14 @@ final class Leader extends Role {
     @Override
     void onPersisted() {
         advanceCommit();
+        if (announcer.advance(isReadyForChange())) {
+            replication.broadcast();
+        }
+    }
+
+    @Override
+    void onAnnounce(boolean isWanted) {
+        announcer.want(isWanted);
     }
 
     @Override
@@ -198,12 +211,17 @@ final class Leader extends Role {
 
     @Override
     void onReadIndex(long context) {
-        read(core.id(), context);
+        reads.onOwnRead(context);
+    }
+
+    @Override
+    void onBeginRound() {
+        reads.beginRound();
     }
 
     @Override
     void onReadIndexRequest(ReadIndexRequest request) {
-        read(request.from(), request.context());
+        reads.onRequest(request);
     }
 
     @Override
@@ -275,7 +293,7 @@ final class Leader extends Role {
         if (response.loading() && transferTo == response.from()) {
             abandonTransfer();
         }
-        advanceReads();
+        reads.advance();
         replication.onAlive(response.from(), peer);
     }
 
@@ -345,7 +363,7 @@ final class Leader extends Role {
         if (core.commit() > before) {
             confirmChange();
             replication.broadcast();
-            advanceReads();
+            reads.advance();
             if (!core.membership().isVoter(core.id()) && core.isChangeConfirmed()) {
                 leave();
             }
@@ -473,44 +491,6 @@ final class Leader extends Role {
     private void finishTransfer(Progress peer) {
         if (peer.match() == core.log.lastIndex()) {
             core.out.send(new TimeoutNow(core.term(), core.id(), transferTo));
-        }
-    }
-
-    private void read(long from, long context) {
-        reads.add(from, context);
-        advanceReads();
-    }
-
-    /**
-     * The ReadIndex rule (thesis 6.4): a read gets the commit index from the start of its heartbeat round, once a
-     * quorum has answered that round. One round runs at a time, and none before an entry of this term is committed.
-     */
-    private void advanceReads() {
-        if (!hasCommittedInTerm()) {
-            return;
-        }
-        if (reads.isRoundUnderWay() && replication.isRoundConfirmed(reads.round())) {
-            answer(reads.finishRound());
-        }
-        if (reads.isRoundUnderWay() || !reads.hasWaiting()) {
-            return;
-        }
-        reads.startRound(core.commit());
-        if (replication.isAlone()) {
-            answer(reads.finishRound());
-        } else {
-            replication.heartbeat(reads.round(), true);
-        }
-    }
-
-    private void answer(List<ReadQueue.Read> confirmed) {
-        for (ReadQueue.Read read : confirmed) {
-            if (read.from() == core.id()) {
-                core.out.read(read.context(), reads.index());
-            } else {
-                core.out.send(
-                        new ReadIndexResponse(core.term(), core.id(), read.from(), read.context(), reads.index()));
-            }
         }
     }
 }

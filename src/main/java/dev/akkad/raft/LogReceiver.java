@@ -20,10 +20,14 @@ final class LogReceiver {
     private final Core core;
     private final RaftLog log;
     private long acknowledged;
+    // The highest indexes that the leader has named as committed, and has announced. The logs match up to both.
+    private long noticed;
+    private long announced;
 
     LogReceiver(Core core) {
         this.core = core;
         this.log = core.log;
+        this.noticed = core.commit();
     }
 
     void onAppendRequest(AppendRequest request) {
@@ -41,15 +45,28 @@ final class LogReceiver {
         }
         long matched = Math.max(request.prevIndex() + request.entries().size(), core.commit());
         append(request.entries());
-        long committedBefore = core.commit();
-        core.commitTo(Math.min(request.commit(), matched));
-        boolean onlyCommitNotice =
-                request.entries().isEmpty() && matched <= acknowledged && core.commit() > committedBefore;
+        long commit = Math.min(request.commit(), matched);
+        long durableAtLeader = Math.min(request.announced(), matched);
+        boolean isNews = commit > noticed || durableAtLeader > announced;
+        notice(commit);
+        announced = Math.max(announced, durableAtLeader);
+        commitAnnounced();
         // Repeating the same acknowledgement would cost one message per commit. If the first one was lost, the leader
-        // retries; the retry does not advance the commit index, so it is acknowledged.
-        if (!onlyCommitNotice) {
+        // retries. The retry brings no news, so it is acknowledged.
+        boolean isOnlyNotice = request.entries().isEmpty() && matched <= acknowledged && isNews;
+        if (!isOnlyNotice) {
             acknowledge(request.from(), matched);
         }
+    }
+
+    private void notice(long commit) {
+        noticed = Math.max(noticed, commit);
+        core.commitTo(commit);
+    }
+
+    /** Commits what is durable both here and at the leader, who are a majority; see {@link Announcer}. */
+    void commitAnnounced() {
+        core.commitTo(Math.min(announced, core.durability.index()));
     }
 
     /** A leader holds every committed entry, so a conflict at a committed index means that a member lost data. */
@@ -79,7 +96,7 @@ final class LogReceiver {
     /** The leader sends only a commit index that it knows to match here. An index beyond the log is ignored. */
     void onHeartbeat(Heartbeat heartbeat) {
         if (heartbeat.commit() <= log.lastIndex()) {
-            core.commitTo(heartbeat.commit());
+            notice(heartbeat.commit());
         }
     }
 

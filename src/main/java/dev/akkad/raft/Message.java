@@ -33,9 +33,26 @@ public sealed interface Message {
 
     record VoteResponse(long term, long from, long to, boolean granted) implements Message {}
 
-    /** Entries after ({@code prevIndex}, {@code prevTerm}), and how far the leader has committed. */
-    record AppendRequest(long term, long from, long to, long prevIndex, long prevTerm, long commit, List<Entry> entries)
-            implements Message {}
+    /**
+     * Entries after ({@code prevIndex}, {@code prevTerm}), and how far the leader has committed.
+     *
+     * @param announced how far the leader's log is durable, if the receiver may commit by that; otherwise 0
+     */
+    record AppendRequest(
+            long term,
+            long from,
+            long to,
+            long prevIndex,
+            long prevTerm,
+            long commit,
+            List<Entry> entries,
+            @LaterField long announced)
+            implements Message {
+        public AppendRequest(
+                long term, long from, long to, long prevIndex, long prevTerm, long commit, List<Entry> entries) {
+            this(term, from, to, prevIndex, prevTerm, commit, entries, 0);
+        }
+    }
 
     /**
      * Answer to an append.
@@ -72,10 +89,27 @@ public sealed interface Message {
     record ForwardedProposal(long term, long from, long to, List<Entry.Kind> kinds, List<Bytes> payloads)
             implements Message {}
 
-    /** A follower asks the leader for the index that a linearizable read must wait for. */
-    record ReadIndexRequest(long term, long from, long to, long context) implements Message {}
+    /**
+     * A follower asks the leader for the index that a linearizable read must wait for.
+     *
+     * @param awaitsCommit whether the sender heeds {@link ReadIndexResponse#announced}. If not, the leader responds only
+     *     when that index is committed.
+     */
+    record ReadIndexRequest(
+            long term,
+            long from,
+            long to,
+            long context,
+            @LaterField boolean awaitsCommit) implements Message {}
 
-    record ReadIndexResponse(long term, long from, long to, long context, long index) implements Message {}
+    /** @param announced the index that the read must cover, if it is beyond the committed {@code index}; otherwise 0 */
+    record ReadIndexResponse(
+            long term,
+            long from,
+            long to,
+            long context,
+            long index,
+            @LaterField long announced) implements Message {}
 
     /** Leadership transfer: the receiver must campaign now (thesis 3.10). */
     record TimeoutNow(long term, long from, long to) implements Message {}

@@ -22,6 +22,7 @@ final class Progress {
     private boolean paused;
     private final Inflights window;
     private long commitSent;
+    private long announcedSent;
     private long confirmedRound;
     private long heardTick;
     private boolean isLoading;
@@ -58,8 +59,9 @@ final class Progress {
     }
 
     /** Records an append up to {@code last} with {@code bytes} of entries; pipelining assumes that it arrives. */
-    void sent(long last, long bytes, long commit, long nowTicks) {
+    void sent(long last, long bytes, long commit, long announced, long nowTicks) {
         sentTick = nowTicks;
+        announcedSent = Math.min(announced, last);
         commitSent = Math.max(commitSent, Math.min(commit, last));
         if (last < next) {
             return;
@@ -74,9 +76,11 @@ final class Progress {
         paused = true;
     }
 
-    /** Whether an empty append would advance the peer's commit index. */
-    boolean owesCommit(long commit) {
-        return state == State.REPLICATE && commitSent < Math.min(commit, next - 1);
+    /** Whether an empty append would tell the peer that an entry which it was sent is committed, or announced. */
+    boolean isOwedNotice(long commit, long announced) {
+        boolean hasNewCommit = commitSent < Math.min(commit, next - 1);
+        boolean hasNewAnnouncement = Math.max(commit, announcedSent) < Math.min(announced, next - 1);
+        return state == State.REPLICATE && (hasNewCommit || hasNewAnnouncement);
     }
 
     /** @return whether the match index advanced */

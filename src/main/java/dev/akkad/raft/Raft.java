@@ -48,6 +48,8 @@ public final class Raft {
             case Input.Propose propose -> currentRole().onPropose(propose.payloads());
             case Input.ProposeChange propose -> currentRole().onProposeChange(propose.change());
             case Input.ReadIndex read -> currentRole().onReadIndex(read.context());
+            case Input.BeginRound _ -> currentRole().onBeginRound();
+            case Input.Announce announce -> currentRole().onAnnounce(announce.isWanted());
             case Input.Persisted persisted -> core.onPersisted(persisted.sequence());
             case Input.TransferLeadership transfer -> currentRole().onTransferLeadership(transfer.to());
             case Input.Compact compact -> core.compact(compact.index());
@@ -108,6 +110,36 @@ public final class Raft {
     /** Index up to which entries are known to be committed, perhaps not yet durable here. */
     public long committed() {
         return core.commit();
+    }
+
+    /**
+     * At the leader, no member has committed anything beyond this index in its term. It exceeds {@link #committed} by
+     * what is only announced.
+     */
+    public long readIndex() {
+        return core.role() instanceof Leader leader ? leader.reads().index() : core.commit();
+    }
+
+    /** Whether a request that {@code asker} has sent in {@code term} confirms this member as the leader by itself. */
+    public boolean isConfirmedBy(long asker, long term) {
+        return term == core.term()
+                && core.role() instanceof Leader leader
+                && leader.reads().isConfirmedBy(asker);
+    }
+
+    /** Whether {@link Input.BeginRound} would have an effect. */
+    public boolean needsRound() {
+        return core.role() instanceof Leader leader && leader.reads().needRound();
+    }
+
+    /** Whether this member leads a membership in which {@link Input.Announce} can have an effect. */
+    public boolean mayAnnounce() {
+        return core.role() instanceof Leader leader && leader.announcer().isMajorityWithAnyVoter();
+    }
+
+    /** The last {@link Input.Announce} to this leader. */
+    public boolean wantsToAnnounce() {
+        return core.role() instanceof Leader leader && leader.announcer().isWanted();
     }
 
     /**

@@ -30,14 +30,16 @@ final class Replication {
 
     private final Core core;
     private final RaftLog log;
+    private final Announcer announcer;
     private final SortedMap<Long, Progress> peers = new TreeMap<>();
     // Peers at the same index get the same list instance, so that it is encoded only once.
     private List<Entry> shared = List.of();
     private long sharedAtLastIndex;
 
-    Replication(Core core) {
+    Replication(Core core, Announcer announcer) {
         this.core = core;
         this.log = core.log;
+        this.announcer = announcer;
     }
 
     @Nullable
@@ -87,7 +89,7 @@ final class Replication {
         peers.forEach(this::replicate);
     }
 
-    /** Sends as many entries as the window allows, or else an empty append if the commit index has advanced. */
+    /** Sends as many entries as the window allows, or else an empty append with a commit or an announcement. */
     void replicate(long to, Progress peer) {
         boolean sent = false;
         while (peer.maySend() && peer.next() <= log.lastIndex()) {
@@ -96,7 +98,7 @@ final class Replication {
             }
             sent = true;
         }
-        if (!sent && peer.owesCommit(core.commit())) {
+        if (!sent && peer.isOwedNotice(core.commit(), announcer.announcementFor(to))) {
             send(to, peer, List.of());
         }
     }
@@ -217,6 +219,12 @@ final class Replication {
         return isQuorum(peer -> peer.confirmedRound() >= round);
     }
 
+    /** Whether this leader and {@code member} are a quorum. Each counts only if it is a voter. */
+    boolean isQuorumWith(long member) {
+        Progress other = peers.get(member);
+        return isQuorum(peer -> peer == other);
+    }
+
     /** Whether this leader alone is the quorum. */
     boolean isAlone() {
         return isQuorum(peer -> false);
@@ -308,12 +316,13 @@ final class Replication {
 
     private void send(long to, Progress peer, long prevTerm, List<Entry> entries) {
         long prev = peer.next() - 1;
-        core.out.send(new AppendRequest(core.term(), core.id(), to, prev, prevTerm, core.commit(), entries));
+        long announced = announcer.announcementFor(to);
+        core.out.send(new AppendRequest(core.term(), core.id(), to, prev, prevTerm, core.commit(), entries, announced));
         long bytes = 0;
         for (Entry entry : entries) {
             bytes += entry.sizeBytes();
         }
-        peer.sent(prev + entries.size(), bytes, core.commit(), core.ticks());
+        peer.sent(prev + entries.size(), bytes, core.commit(), announced, core.ticks());
         if (peer.state() == State.PROBE && !entries.isEmpty()) {
             peer.pause();
         }

@@ -114,6 +114,10 @@ abstract sealed class Role permits Follower, Electing, TakingOver, Leader {
         core.out.signal(new ReadDropped(context));
     }
 
+    void onBeginRound() {}
+
+    void onAnnounce(boolean isWanted) {}
+
     void onTransferLeadership(long to) {}
 
     void onSnapshotSent(long to, boolean delivered) {}

@@ -22,8 +22,17 @@ public record Step(
         List<ReadReady> reads,
         List<Signal> signals) {
 
-    /** The read with {@code context} is linearizable once {@code index} is applied. */
-    public record ReadReady(long context, long index) {}
+    /**
+     * The read with {@code context} is linearizable once {@code index} is applied.
+     *
+     * @param committed how much of that the leader had committed. The rest is only announced, and the log may never get
+     *     that far after a change of term. The caller must then ask again.
+     */
+    public record ReadReady(long context, long index, long committed) {
+        public ReadReady(long context, long index) {
+            this(context, index, index);
+        }
+    }
 
     /** A rare outcome that the caller must handle or log. */
     public sealed interface Signal {}

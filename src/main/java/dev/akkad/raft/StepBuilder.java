@@ -48,8 +48,8 @@ final class StepBuilder {
         messagesAfterWrite.add(message);
     }
 
-    void read(long context, long index) {
-        reads.add(new ReadReady(context, index));
+    void read(ReadReady ready) {
+        reads.add(ready);
     }
 
     void signal(Signal signal) {

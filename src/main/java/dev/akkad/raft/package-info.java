@@ -26,6 +26,7 @@
  *   <li>A granted vote: after a crash the member could otherwise vote twice in one term.
  *   <li>A vote request: it implies the candidate's vote for itself.
  *   <li>An acknowledgement of entries or of a snapshot: the leader commits on the strength of it.
+ *   <li>An announcement of the leader's durable index: a follower commits on the strength of it.
  *   <li>A granted pre-vote: it writes nothing, but a member whose disk hangs could not cast the vote that it promises.
  *   <li>The commit of a voter change: the removed member shuts down, so the leader must not forget that commit.
  *   <li>Applying: the store must never be ahead of the journal.
@@ -40,8 +41,8 @@
  * <ul>
  *   <li>Terms: {@code MessageHandler.receive}. Votes: {@code Voting.refusal}. Log matching:
  *       {@code LogReceiver.onAppendRequest}.
- *   <li>Commit: {@code Leader.commitNext}. ReadIndex: {@code Leader.advanceReads}. Stepping down:
- *       {@code Leader.onTick}. Early elections: {@code Suspicion}.
+ *   <li>Commit: {@code Leader.commitNext}, and at a follower {@code Announcer}. ReadIndex: {@code LeaderReads}.
+ *       Stepping down: {@code Leader.onTick}. Early elections: {@code Suspicion}.
  *   <li>Membership: one change at a time, in force once committed ({@code Leader.commitChange}), then confirmed by a
  *       further entry ({@code Leader.confirmChange}).
  *   <li>Two voters with a witness: {@code Pair}.

@@ -7,6 +7,7 @@ import dev.akkad.base.net.http.OriginRule;
 import dev.akkad.base.tls.TlsContext;
 import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.peer.remote.RemoteSettings;
+import dev.akkad.member.runtime.settings.Announcing;
 import dev.akkad.member.runtime.settings.MemberSettings;
 import dev.akkad.server.config.ClientSettings;
 import dev.akkad.server.config.ClusterIds;
@@ -139,6 +140,7 @@ public final class MemberWiring {
                 timing.tickAdvance(),
                 timing.fastFailover(),
                 timing.mayRunAhead(),
+                timing.commitsAtFollowers() ? Announcing.WHERE_IT_GAINS : Announcing.NEVER,
                 timing.peerSilence());
     }
 }

@@ -29,7 +29,7 @@ public record Mutant(Defect defect) {
 
     /** The scenario that must detect it. */
     public Scenario scenario() {
-        return Scenario.against(defect);
+        return defect.scenario();
     }
 
     /**

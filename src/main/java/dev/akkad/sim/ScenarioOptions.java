@@ -17,7 +17,7 @@ final class ScenarioOptions {
                     + " snapshot-entries=1000 catch-up-entries=50 progress-millis=1000 throughput=1 drift-permille=0"
                     + " kubernetes=0 minority=0 outages=1 answers=1 opening-millis=0 nested-permille=0"
                     + " kept-millis=0 compare-millis=0 greedy-permille=0 queues=0 quota-bytes=0 users=0"
-                    + " link-kilobits=0 fast-failover=0"
+                    + " link-kilobits=0 fast-failover=0 distance-micros=0 announcing=1 older-member=0"
                     + " forced-alone=0 checkpoint-millis=0 freeze-percent=0 dead-urls=0";
 
     private ScenarioOptions() {}

@@ -21,7 +21,10 @@ import dev.akkad.sim.cutover.Takeovers;
 import dev.akkad.sim.lineage.OperatorActs;
 import dev.akkad.sim.options.Setting;
 import dev.akkad.sim.report.Coverage;
+import dev.akkad.sim.script.AnnouncementScripts;
+import dev.akkad.sim.script.AskerScripts;
 import dev.akkad.sim.script.CatchUps;
+import dev.akkad.sim.script.DistanceScripts;
 import dev.akkad.sim.script.ElectionScripts;
 import dev.akkad.sim.script.FailoverScripts;
 import dev.akkad.sim.script.PriorityScripts;
@@ -99,7 +102,19 @@ enum Script {
     BOUNDED_LEAD(SlowDiskScripts::runAheadWithinBounds),
     CRASH_AHEAD(SlowDiskScripts::crashAhead),
     KILLED_LEADER(FailoverScripts::killLeaders),
-    FALSE_ALARMS(FailoverScripts::raiseFalseAlarms);
+    FALSE_ALARMS(FailoverScripts::raiseFalseAlarms),
+    ONE_ROUND_TRIP(DistanceScripts::callAtEveryMember),
+    STOPPED_DISKS(DistanceScripts::stopTheFollowersDisks),
+    FAR_LEADER(DistanceScripts::settleNearAMajority),
+    FAR_PRIORITY(DistanceScripts::preferAFarMember),
+    REMOVED_LEADER(AskerScripts::askARemovedLeader),
+    ASKING_MINORITY(AskerScripts::askInAMinority),
+    OLD_KEEP_ALIVE(AskerScripts::delayAKeepAlive),
+    UNHEARD_COMMIT(AnnouncementScripts::commitBehindTheLeadersBack),
+    DISCARDED_INDEX(AnnouncementScripts::discardWhatAReadAwaits),
+    ANNOUNCED_TAIL(AnnouncementScripts::announceToAStaleTail),
+    ANNOUNCED_AHEAD(SlowDiskScripts::announceToAStalledDisk),
+    REPLACED_SCAN(AnnouncementScripts::replaceWhatAKeepAliveHasSeen);
 
     private static final int CREDIT = 1 << 20;
     private static final Duration SECOND = Duration.ofSeconds(1);

@@ -293,6 +293,7 @@ final class Invariants {
                 Long floor = readFloors.remove(read.context());
                 require(floor != null, "read %s answered twice or never asked", read.context());
                 require(read.index() >= floor, "stale read %s: %s was committed", read, floor);
+                require(read.committed() <= highestCommit(), "%s is not committed that far", read);
                 readCount++;
             }
         }

@@ -40,7 +40,7 @@ final class RandomRun {
     RandomRun(long seed) {
         this.seed = seed;
         random = new SplittableRandom(seed);
-        int voters = 1 + random.nextInt(5);
+        int voters = pick(1, 2, 3, 3, 4, 5); // Only the followers of three commit by themselves.
         int learners = random.nextInt(3);
         nextMember = voters + learners + 1L;
         Cluster.Options options = new Cluster.Options(
@@ -166,9 +166,13 @@ final class RandomRun {
             cluster.step(member.id, Input.WriteBarrier.INSTANCE);
         } else if (dice < 200) {
             cluster.step(member.id, new Input.Suspect(anyMember().id, true));
-        } else if (dice < 350) {
+        } else if (dice < 230) {
+            cluster.step(member.id, new Input.Announce(random.nextInt(4) > 0));
+        } else if (dice < 245) {
+            cluster.step(member.id, Input.BeginRound.INSTANCE);
+        } else if (dice < 380) {
             tick(member);
-        } else if (dice < 500 && slowDisks) {
+        } else if (dice < 520 && slowDisks) {
             cluster.persist(member.id, 1 + random.nextInt(4));
         } else {
             for (int count = 1 + random.nextInt(4); count > 0; count--) {

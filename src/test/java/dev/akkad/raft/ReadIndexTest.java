@@ -40,6 +40,34 @@ final class ReadIndexTest {
         assertThat(second.reads()).extracting(ReadReady::context).containsExactly(2L, 3L);
     }
 
+    @Test
+    void roundsThatOverlapHaveAnIndexEach() {
+        Raft leader = committedLeader();
+        leader.step(new Input.ReadIndex(1));
+        Cores.persist(leader, leader.step(Cores.propose("a")));
+        leader.step(receive(matches(1, 2, 1, 2)));
+        leader.step(new Input.ReadIndex(2));
+        assertThat(leader.needsRound()).isTrue();
+
+        assertThat(leader.step(Input.BeginRound.INSTANCE).messages()).hasSize(2);
+
+        assertThat(leader.step(receive(new HeartbeatResponse(1, 3, 1, 1))).reads())
+                .containsExactly(new ReadReady(1, 1));
+        assertThat(leader.step(receive(new HeartbeatResponse(1, 3, 1, 2))).reads())
+                .containsExactly(new ReadReady(2, 2));
+    }
+
+    @Test
+    void aFollowerThatAsksConfirmsItsOwnReadAndNoOther() {
+        Raft leader = committedLeader();
+        leader.step(new Input.ReadIndex(1));
+
+        Step asked = leader.step(receive(new Message.ReadIndexRequest(1, 3, 1, 7, true)));
+
+        assertThat(asked.messages()).containsExactly(new Message.ReadIndexResponse(1, 1, 3, 7, 1, 0));
+        assertThat(asked.reads()).isEmpty();
+    }
+
     /** etcd #20418: an answer to an earlier round must not confirm a later read. */
     @Test
     void lateAnswerToAnEarlierRoundConfirmsNothing() {
@@ -157,7 +185,7 @@ final class ReadIndexTest {
         assertThat(last).isNotNull();
         assertThat(last.signals()).containsExactly(new ReadDropped(7));
         assertThat(follower.leader()).isEqualTo(1);
-        assertThat(follower.step(receive(new Message.ReadIndexResponse(1, 1, 3, 7, 1)))
+        assertThat(follower.step(receive(new Message.ReadIndexResponse(1, 1, 3, 7, 1, 0)))
                         .reads())
                 .isEmpty();
     }

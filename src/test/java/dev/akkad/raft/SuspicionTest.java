@@ -78,7 +78,7 @@ final class SuspicionTest {
     }
 
     static Stream<Input> signsOfLife() {
-        return Stream.of(HEARD, receive(new Message.ReadIndexResponse(1, 3, 2, 1, 0)), new Input.Suspect(3, false));
+        return Stream.of(HEARD, receive(new Message.ReadIndexResponse(1, 3, 2, 1, 0, 0)), new Input.Suspect(3, false));
     }
 
     @ParameterizedTest

@@ -218,6 +218,10 @@ final class MeterMetrics {
                 "akkad_entries_ahead_of_disk",
                 "Entries that are applied before the journal has them.",
                 raft.aheadOfDisk.get());
+        families.gauge(
+                "akkad_followers_commit",
+                "1 while this member leads, and lets its followers commit without a second round trip.",
+                raft.announces.get() ? 1 : 0);
         families.histogram(
                 "akkad_journal_batch_entries",
                 "Log entries in one write of the journal.",

@@ -24,6 +24,19 @@ import org.jspecify.annotations.Nullable;
 final class AuthEntries {
     private AuthEntries() {}
 
+    /** Whether this field of an entry may. A grant does, if it replaces a wider permission on the same range. */
+    static boolean mayWithdrawPermission(int field) {
+        return switch (field) {
+            case InternalRaftRequest.AUTH_ENABLE_FIELD_NUMBER,
+                    InternalRaftRequest.AUTH_USER_DELETE_FIELD_NUMBER,
+                    InternalRaftRequest.AUTH_USER_REVOKE_ROLE_FIELD_NUMBER,
+                    InternalRaftRequest.AUTH_ROLE_DELETE_FIELD_NUMBER,
+                    InternalRaftRequest.AUTH_ROLE_GRANT_PERMISSION_FIELD_NUMBER,
+                    InternalRaftRequest.AUTH_ROLE_REVOKE_PERMISSION_FIELD_NUMBER -> true;
+            default -> false;
+        };
+    }
+
     static InternalRaftRequest.Builder into(InternalRaftRequest.Builder entry, AuthRequest.Change change) {
         return switch (change) {
             case AuthRequest.Enable _ -> entry.setAuthEnable(AuthEnableRequest.newBuilder());

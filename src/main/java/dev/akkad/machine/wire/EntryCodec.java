@@ -138,6 +138,22 @@ public final class EntryCodec {
         }
     }
 
+    /** Whether an entry may forbid what was permitted before it; far cheaper than {@link #decode}. */
+    public static boolean mayWithdrawPermission(Bytes payload) {
+        CodedInputStream in = ProtoFields.input(payload);
+        try {
+            for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
+                if (AuthEntries.mayWithdrawPermission(WireFormat.getTagFieldNumber(tag))) {
+                    return true;
+                }
+                in.skipField(tag);
+            }
+            return false;
+        } catch (IOException malformed) {
+            throw notAnEntry(payload, malformed);
+        }
+    }
+
     private static IllegalArgumentException notAnEntry(Bytes payload, IOException cause) {
         return new IllegalArgumentException(
                 "payload: %d bytes (expected: an entry)".formatted(payload.length()), cause);

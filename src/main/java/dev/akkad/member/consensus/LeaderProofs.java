@@ -21,14 +21,18 @@ import java.util.Map;
  * Confirms leadership for lease requests without waiting for the state machine, so that a leader with an apply backlog
  * still renews leases in time.
  *
- * <p>The exception is a lease that a committed but unapplied entry revokes: requests for it wait until that entry is
- * applied.
+ * <p>The exception is an unapplied entry up to the read's index that revokes the lease, or may withdraw a permission. A
+ * follower may have committed and acknowledged that entry, so the request waits until it is applied.
  */
 final class LeaderProofs {
-    /** By lease ID, the index of the last committed entry that revokes it and was unapplied when scanned. */
+    /** By lease ID, the index of the last entry that revokes it and was unapplied when scanned. */
     private final Map<Long, Long> revoked = new HashMap<>();
 
+    /** The index of the last such entry that may withdraw a permission. */
+    private long withdrawal;
+
     private long seen;
+    private long seenInTerm;
 
     /**
      * Completes the leadership checks that need not wait.
@@ -45,7 +49,7 @@ final class LeaderProofs {
             } else if (raft.leader() != raft.id()) {
                 inFlight.refuse(read.id(), EtcdError.LEADER_CHANGED);
             } else if (!proof.isLeaseKnown()
-                    || endsLease(machineState.appliedIndex(), ready.index(), raft, proof.leaseId())) {
+                    || mustWait(machineState.appliedIndex(), ready.index(), raft, proof.leaseId())) {
                 others.add(read);
             } else {
                 inFlight.pending.complete(read.id(), new Outcome.Done(new Response.Done(machineState.revision())));
@@ -54,19 +58,24 @@ final class LeaderProofs {
         return others;
     }
 
-    private boolean endsLease(long applied, long committed, Raft raft, long leaseId) {
+    private boolean mustWait(long applied, long readIndex, Raft raft, long leaseId) {
         if (applied + 1 < raft.firstIndex()) {
             return true; // the entries in between are no longer in the log
         }
+        if (raft.term() != seenInTerm) { // Another leader may have replaced the entries that were only announced.
+            seenInTerm = raft.term();
+            seen = 0;
+        }
         if (applied >= seen) {
             revoked.clear();
+            withdrawal = 0;
         }
-        for (long next = Math.max(seen, applied) + 1; next <= committed; next = seen + 1) {
-            for (Entry entry : raft.slice(next, committed, Long.MAX_VALUE)) {
+        for (long next = Math.max(seen, applied) + 1; next <= readIndex; next = seen + 1) {
+            for (Entry entry : raft.slice(next, readIndex, Long.MAX_VALUE)) {
                 note(entry);
             }
         }
-        return revoked.getOrDefault(leaseId, 0L) > applied;
+        return revoked.getOrDefault(leaseId, 0L) > applied || withdrawal > applied;
     }
 
     private void note(Entry entry) {
@@ -75,6 +84,8 @@ final class LeaderProofs {
             long lease = EntryCodec.revokedLease(payload);
             if (lease != 0) {
                 revoked.put(lease, entry.index());
+            } else if (EntryCodec.mayWithdrawPermission(payload)) {
+                withdrawal = entry.index();
             }
         }
         seen = entry.index();

@@ -73,6 +73,11 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         INSTANCE
     }
 
+    /** The next heartbeat round may begin. */
+    private enum RoundDue implements RaftCommand.Internal {
+        INSTANCE
+    }
+
     /** Timer of {@link FoundingCheck} and {@link RecoveryCheck}, which wait for other members. */
     enum AskAgain implements RaftCommand.Internal {
         INSTANCE
@@ -106,6 +111,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
     private final Consumer<WriteQueue.Write> journal;
     private final BarrierSchedule barriers;
     private final SlowDiskDetector slowDisk;
+    private final AnnouncementPolicy announcements;
     private final LogLossDetector logLoss;
     private final Outbox outbox;
     private final TimerScheduler<RaftCommand> timers;
@@ -115,6 +121,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
     // Reads wait for a leader to confirm its commit index.
     private final LinearizableReads reads;
     private final ReadRounds rounds;
+    private final RoundOverlap overlap;
     private final RecoveryRead recoveryRead;
 
     // The log's size is bounded by compaction and throttling. A follower that the log cannot serve gets a snapshot.
@@ -182,9 +189,11 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         long applied = Math.max(stored, log.baseIndex());
         this.raft = Raft.recover(RaftTuning.of(settings), env.random(), log, applied);
         this.rounds = new ReadRounds(env.meters().reads(), env::nextId);
-        this.reads = new LinearizableReads(env, machineState, inFlight, rounds);
         this.outbox = Outbox.of(env, shared.peerState());
         this.keyspace = new KeyspaceLink(machineState, guardian, raft, applied, this::stepIfAny);
+        this.reads = new LinearizableReads(env, machineState, inFlight, rounds, keyspace::readsConfirmed);
+        this.overlap = new RoundOverlap(env.clock(), shared.peerState().distances);
+        this.announcements = new AnnouncementPolicy(env, shared.peerState());
         this.writes = new WriteQueue(settings.limits().queues().journalWriteBytes());
         this.pressure = new LogPressure(env, machineState, shared.peerState().reports);
         this.proposer = new Proposer(shared, pressure, context.getSelf(), raft, this::stepIfAny);
@@ -235,6 +244,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
                 .onMessage(Applied.class, this::onApplied)
                 .onMessageEquals(Tick.INSTANCE, this::onTick)
                 .onMessageEquals(SendCommitNotices.INSTANCE, this::onSendCommitNotices)
+                .onMessageEquals(RoundDue.INSTANCE, this::onRoundDue)
                 .onMessage(StoreDurable.class, this::onStoreDurable)
                 .onMessage(ApplyFrom.class, from -> settleAfter(() -> keyspace.connect(from)))
                 .onMessageEquals(RaftCommand.KeyspaceLoading.INSTANCE, this::onKeyspaceLoading)
@@ -267,11 +277,12 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         keyspace.stepped();
         for (Step.ReadReady ready : step.reads()) {
             if (recoveryRead.isAnsweredBy(ready)) {
-                perform(raft.step(new Input.Recovered(ready.index())));
+                // What it applied ahead of its disk, a leader had committed. So it need not cover an announced index.
+                perform(raft.step(new Input.Recovered(ready.committed())));
                 view.publishBeforeApply(raft);
                 keyspace.readsConfirmed(); // it may have applied that index already
-            } else if (reads.confirm(ready, raft)) {
-                keyspace.readsConfirmed();
+            } else {
+                reads.onReady(ready, raft);
             }
         }
         for (Step.Signal signal : step.signals()) {
@@ -316,6 +327,9 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         if (!transfers.isEmpty()) {
             transfers.leads(raft.leader()); // after the view, in which its callers expect the new leader
         }
+        if (overlap.isAwaited(raft) && !timers.isTimerActive(RoundDue.INSTANCE)) {
+            timers.startSingleTimer(RoundDue.INSTANCE, RoundOverlap.GAP);
+        }
         ticker.wakeWithin(ticksUntilDue());
         view.publishElectionTimer(raft, ticker);
         return this;
@@ -330,7 +344,13 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         // entry would cancel it, and before the decision to apply entries ahead of a slow journal, which it forbids.
         stepIfAny(barriers.next(raft));
         stepIfAny(env.settings().timing().mayRunAhead() ? slowDisk.next(raft) : null);
-        stepIfAny(recoveryRead.next(raft)); // it depends on none of the others
+        // The rest depends on none of the above.
+        stepIfAny(announcements.next(raft));
+        stepIfAny(recoveryRead.next(raft));
+        if (reads.reviewAnnounced(raft)) {
+            drainReads();
+        }
+        stepIfAny(overlap.next(raft));
     }
 
     private Behavior<RaftCommand> settleAfter(Runnable work) {
@@ -354,7 +374,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         // A wake-up sent to a previous incarnation is lost, but the intake still counts it as sent.
         inFlight.reads.rearm();
         proposer.resume();
-        rounds.tick(now, inFlight.pending::isWaiting);
+        reads.tick(now);
         drainReads();
         StoreLag.Decision decision = pressure.leadership(raft, now);
         leadership.storeJudged(decision);
@@ -462,13 +482,17 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         return settle();
     }
 
+    private Behavior<RaftCommand> onRoundDue() {
+        tick(ticker.passed());
+        return settle();
+    }
+
     private void drainReads() {
         stepIfAny(reads.nextRound(raft));
     }
 
-    /** Requeues unconfirmed reads for the next incarnation. */
     private Behavior<RaftCommand> returnReads() {
-        rounds.drain().forEach(inFlight.reads::putBack);
+        reads.putBackAll();
         return this;
     }
 

@@ -21,12 +21,12 @@ final class LeaseCallers {
 
     private LeaseCallers() {}
 
-    static PeerMessage forwarded(LeaseCommand command) {
+    static PeerMessage forwarded(LeaseCommand command, long term) {
         if (command instanceof KeepAlive call) {
-            return new PeerMessage.KeepAliveRequest(call.id(), call.leaseId(), call.caller());
+            return new PeerMessage.KeepAliveRequest(call.id(), call.leaseId(), call.caller(), term);
         }
         TimeToLive call = (TimeToLive) command;
-        return new PeerMessage.TimeToLiveRequest(call.id(), call.leaseId(), call.keys(), call.caller());
+        return new PeerMessage.TimeToLiveRequest(call.id(), call.leaseId(), call.keys(), call.caller(), term);
     }
 
     /**

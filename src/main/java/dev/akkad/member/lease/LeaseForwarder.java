@@ -4,6 +4,7 @@ import static dev.akkad.member.lease.LeaseCallers.LOCAL;
 
 import dev.akkad.member.client.pending.InFlight;
 import dev.akkad.member.consensus.state.RaftState;
+import dev.akkad.member.consensus.state.RaftView;
 import dev.akkad.member.peer.codec.PeerMessage;
 import dev.akkad.member.runtime.protocol.LeaseCommand;
 import dev.akkad.member.runtime.protocol.LeaseCommand.KeepAlive;
@@ -35,9 +36,9 @@ final class LeaseForwarder {
 
     void forward(LeaseCommand command) {
         retryLater(command);
-        long leader = raftState.view().leader();
-        if (leader != 0 && leader != self) {
-            messages.send(leader, LeaseCallers.forwarded(command));
+        RaftView view = raftState.view(); // A later term is published before any vote in it leaves this member.
+        if (view.leader() != 0 && view.leader() != self) {
+            messages.send(view.leader(), LeaseCallers.forwarded(command, view.term()));
         }
     }
 
@@ -65,7 +66,9 @@ final class LeaseForwarder {
                 inFlight.refuse(refused.correlation(), refused.error());
             }
         } else if (message instanceof PeerMessage.KeepAliveResponse response) {
-            if (response.leads() && unanswered.remove(response.correlation()) instanceof KeepAlive keepAlive) {
+            if (response.leads()
+                    && precedesAnyElection(response)
+                    && unanswered.remove(response.correlation()) instanceof KeepAlive keepAlive) {
                 replies.keepAlive(LOCAL, keepAlive, response.ttlSeconds());
             }
         } else if (message instanceof PeerMessage.TimeToLiveResponse response
@@ -73,5 +76,13 @@ final class LeaseForwarder {
                 && unanswered.remove(response.correlation()) instanceof TimeToLive query) {
             replies.timeToLive(LOCAL, query, response.ttlSeconds(), response.grantedTtlSeconds(), response.keys());
         }
+    }
+
+    /**
+     * The leader may have taken this member's word that no successor is elected. That word holds for a renewal only if
+     * it is still true afterwards: a successor counts the lease's time from its election, and the client from now.
+     */
+    private boolean precedesAnyElection(PeerMessage.KeepAliveResponse response) {
+        return response.term() == 0 || response.term() == raftState.view().term();
     }
 }

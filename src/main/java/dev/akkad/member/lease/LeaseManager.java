@@ -308,15 +308,19 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
     private Behavior<LeaseCommand> onOwnClient(LeaseCommand command) {
         wake();
         if (raftState.leads()) {
-            confirmLeadership(LOCAL, command);
+            confirmLeadership(LOCAL, 0, command);
         } else {
             forwarder.forward(command);
         }
         return this;
     }
 
-    /** Confirms leadership with a quorum first, because a leader may have been deposed without knowing it. */
-    private void confirmLeadership(long from, LeaseCommand command) {
+    /**
+     * Confirms leadership with a quorum first, because a leader may have been deposed without knowing it.
+     *
+     * @param fromTerm the term in which a follower has forwarded the call, or 0. That follower counts for the quorum.
+     */
+    private void confirmLeadership(long from, long fromTerm, LeaseCommand command) {
         ActorRef<LeaseCommand> self = getContext().getSelf();
         long barrier = env.nextId();
         long asked = term;
@@ -336,7 +340,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
         barriers.add(barrier);
         if (inFlight.pending.register(new PendingRequests.Waiting(
                 barrier, PendingRequests.Kind.LEASE, env.clock().monotonicMillis(), reply))) {
-            LeaderProof proof = new LeaderProof(renewed, isKnown);
+            LeaderProof proof = new LeaderProof(renewed, isKnown, from, fromTerm);
             inFlight.reads.offer(
                     new PendingRead(barrier, null, Credentials.NOBODY, proof),
                     () -> raft.tell(RaftCommand.DrainReads.INSTANCE));
@@ -444,12 +448,13 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
 
     private Behavior<LeaseCommand> onFromPeer(FromPeer peer) {
         if (peer.message() instanceof PeerMessage.KeepAliveRequest request) {
-            confirmLeadership(
-                    peer.from(), new KeepAlive(request.correlation(), request.caller(), request.leaseId(), 0));
+            KeepAlive call =
+                    new KeepAlive(request.correlation(), request.caller(), request.leaseId(), 0, request.term());
+            confirmLeadership(peer.from(), request.term(), call);
         } else if (peer.message() instanceof PeerMessage.TimeToLiveRequest request) {
-            confirmLeadership(
-                    peer.from(),
-                    new TimeToLive(request.correlation(), request.caller(), request.leaseId(), request.keys()));
+            TimeToLive call =
+                    new TimeToLive(request.correlation(), request.caller(), request.leaseId(), request.keys());
+            confirmLeadership(peer.from(), request.term(), call);
         } else if (peer.message() instanceof PeerMessage.LeaseOrderRequest request) {
             order.onRequest(peer.from(), request, clock);
         } else if (peer.message() instanceof PeerMessage.LeaseOrderResponse response) {

@@ -34,7 +34,7 @@ final class LeaseReplies {
             complete(
                     keepAlive.id(), new Response.LeaseKeepAlive(keepAlive.revision(), keepAlive.leaseId(), ttlSeconds));
         } else {
-            messages.send(from, new PeerMessage.KeepAliveResponse(keepAlive.id(), ttlSeconds));
+            messages.send(from, new PeerMessage.KeepAliveResponse(keepAlive.id(), ttlSeconds, keepAlive.askerTerm()));
         }
     }
 

@@ -37,8 +37,8 @@ public final class MemberChanges {
     /** The share of the leader's log that a learner needs before it can be promoted, as in etcd. */
     private static final double READY_SHARE = 0.9;
 
-    /** @param committed the commit index when the request arrived */
-    private record Waiting(long from, PeerMessage.ChangeAsked asked, long committed) {}
+    /** @param readIndex covers all that was committed when the request arrived, also by a follower */
+    private record Waiting(long from, PeerMessage.ChangeAsked asked, long readIndex) {}
 
     private final MemberEnvironment env;
     private final MachineState machineState;
@@ -60,7 +60,7 @@ public final class MemberChanges {
         boolean isKnown = asked.id() == underWay
                 || waiting.stream().anyMatch(other -> other.asked().id() == asked.id());
         if (!isKnown && waiting.size() < WAITING_MAX) {
-            waiting.add(new Waiting(from, asked, raft.committed()));
+            waiting.add(new Waiting(from, asked, raft.readIndex()));
         }
     }
 
@@ -99,7 +99,7 @@ public final class MemberChanges {
 
     /** Whether every change of users and roles that was acknowledged before the request is applied here. */
     private static boolean knowsPermissions(Machine machine, Raft raft, Waiting request) {
-        return machine.hasApplied(raft.term(), request.committed());
+        return machine.hasApplied(raft.term(), request.readIndex());
     }
 
     private static Principal caller(Machine machine, Waiting request) {

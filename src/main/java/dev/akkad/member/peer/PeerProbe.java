@@ -3,6 +3,8 @@ package dev.akkad.member.peer;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
+import dev.akkad.machine.Machine;
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.machine.request.Protocol;
 import dev.akkad.member.health.ReportExchange;
 import dev.akkad.member.membership.autopilot.PreferredLeader;
@@ -25,7 +27,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Pings every peer once a second and measures the round trip, for metrics and the log; Raft does not use it. A peer
+ * Pings every peer once a second and measures the round trip, for metrics, the log and the {@code Distances}. A peer
  * that does not answer between two pings counts as inactive. The pings also carry the sender's protocol version.
  */
 public final class PeerProbe {
@@ -40,7 +42,7 @@ public final class PeerProbe {
     }
 
     /** The echo of the ping that was sent at {@code sentNanos}. */
-    record Echoed(long from, long sentNanos, long wallMillis) implements Command {}
+    record Echoed(long from, long sentNanos, long arrivedNanos, long wallMillis) implements Command {}
 
     private final MemberContext member;
     private final MemberEnvironment env;
@@ -90,10 +92,24 @@ public final class PeerProbe {
         peerState.sizes.keepOnly(peers);
         peerState.priorities.keepOnly(peers);
         peerState.replicas.keepOnly(peers);
+        peerState.distances.keepOnly(peers);
+        findMajority();
         peerState.histories.expire(env.clock().monotonicMillis());
         peers.forEach(this::probe);
         reports.round(peers); // on this timer, so that an idle member wakes no more often
         return Behaviors.same();
+    }
+
+    private void findMajority() {
+        Machine machine = member.machineState().machine();
+        List<Long> voters = machine == null
+                ? List.of()
+                : MemberRecord.voters(member.raftState().asVoting(machine.members()));
+        long now = env.clock().monotonicMillis();
+        List<Long> connected = voters.stream()
+                .filter(voter -> peerState.connections.isConnected(voter, now))
+                .toList();
+        peerState.distances.findMajority(connected, voters.size() / 2);
     }
 
     /** Pings the peers that have not been heard yet, unmeasured: the first election waits for them. */
@@ -126,7 +142,8 @@ public final class PeerProbe {
                 member.raftState().stall().isOwn(env.clock().monotonicMillis()),
                 env.settings().reconfiguration().replica(),
                 peerState.candidacy(env.clock().monotonicMillis()),
-                peerState.histories.own());
+                peerState.histories.own(),
+                peerState.distances.majorityMicros());
     }
 
     private void probe(long peer) {
@@ -147,8 +164,8 @@ public final class PeerProbe {
 
     private Behavior<Command> onEchoed(Echoed echo) {
         ProbedLink link = links.get(echo.from());
-        if (link != null
-                && link.answered(echo, env.clock().monotonicNanos(), env.clock().wallMillis())) {
+        if (link != null && link.answered(echo, env.clock().wallMillis())) {
+            peerState.distances.measured(echo.from(), echo.arrivedNanos() - echo.sentNanos());
             env.meters().peers().roundTrips.of(Long.toHexString(echo.from())).add(link.roundTripNanos());
             env.meters().peers().lastRoundTrips.put(Long.toHexString(echo.from()), link.roundTripNanos());
             peerState.connections.heard(echo.from(), env.clock().monotonicMillis());

@@ -158,9 +158,9 @@ public final class PeerRouter implements PeerTransport.Receiver {
         peerState.sizes.told(from, trip.entryBytesMax());
         member.raftState().stall().told(from, trip.stalled());
         peerState.priorities.told(from, trip.candidacy(), env.clock().monotonicMillis());
-
+        peerState.distances.told(from, trip.majorityMicros());
         if (trip.echo()) {
-            probe.tell(new PeerProbe.Echoed(from, trip.sentNanos(), trip.wallMillis()));
+            probe.tell(new PeerProbe.Echoed(from, trip.sentNanos(), env.clock().monotonicNanos(), trip.wallMillis()));
         }
     }
 }

@@ -53,11 +53,11 @@ final class ProbedLink {
     }
 
     /** @return whether the echo belongs to an outstanding probe */
-    boolean answered(PeerProbe.Echoed echo, long nowNanos, long wallMillis) {
+    boolean answered(PeerProbe.Echoed echo, long wallMillis) {
         if (!outstanding.remove(echo.sentNanos())) {
             return false;
         }
-        long took = nowNanos - echo.sentNanos();
+        long took = echo.arrivedNanos() - echo.sentNanos();
         long halfMillis = TimeUnit.NANOSECONDS.toMillis(took) / 2;
         isSilent = false;
         roundTripNanos += (took - roundTripNanos) / SMOOTHING;

@@ -207,6 +207,7 @@ public final class SettingsReader {
                 values.bool("fast-failover"),
                 values.bool("wait-for-leader"),
                 values.bool("apply-ahead-of-disk"),
+                values.bool("commit-at-followers"),
                 values.duration("watch-progress-notify-interval"),
                 values.duration("warning-apply-duration"),
                 values.duration("warning-unary-request-duration"),

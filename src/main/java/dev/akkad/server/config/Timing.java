@@ -24,6 +24,7 @@ public record Timing(
         boolean fastFailover,
         boolean waitsForLeader,
         boolean mayRunAhead,
+        boolean commitsAtFollowers,
         Duration watchProgressNotify,
         Duration slowApply,
         Duration slowRequest,

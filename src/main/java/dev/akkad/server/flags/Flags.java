@@ -126,6 +126,7 @@ public final class Flags {
                         "true",
                         "Keep gRPC clients away until there is a leader, after a start or a takeover."),
                 honoured("apply-ahead-of-disk", BOOL, "true", "Let a slow disk delay no entry that a majority has."),
+                honoured("commit-at-followers", BOOL, "true", "Save a distant follower's write its second round trip."),
                 honoured("enforce-heap-limit", BOOL, "true", "Refuse writes before the data fill a voter's heap."),
                 ignored("backend-bbolt-freelist-type", TEXT, "map", "There is no bbolt.")
                         .orExperimental(),

@@ -223,6 +223,10 @@ public final class RaftInvariants {
         for (Message message : messages) {
             if (message instanceof Message.VoteResponse vote && vote.granted()) {
                 voted(vote.term(), vote.from(), vote.to(), false);
+            } else if (message instanceof Message.AppendRequest append && append.announced() != 0) {
+                tally.count("announcements");
+            } else if (message instanceof Message.ReadIndexResponse response && response.announced() != 0) {
+                tally.count("reads of an announced index");
             }
         }
     }

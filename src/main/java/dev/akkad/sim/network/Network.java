@@ -13,6 +13,7 @@ import dev.akkad.sim.loop.Loop;
 import dev.akkad.sim.options.Options;
 import dev.akkad.sim.options.Setting;
 import dev.akkad.sim.report.Tally;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -135,6 +136,8 @@ public final class Network {
     private Consumer<Link> whenReplayed = link -> {};
     private Observer observer = new Observer() {};
     private Predicate<Bytes> isLost = payload -> false;
+    private final Map<Long, Long> remotenessNanos = new HashMap<>();
+    private long olderMember;
     private long packets;
     private boolean isCalm;
 
@@ -175,7 +178,27 @@ public final class Network {
     public PeerTransport transport(long self, Host host) {
         Endpoint started = new Endpoint(self, host);
         endpoints.put(self, started);
+        if (endpoints.size() == 1 && options.of(Setting.OLDER_MEMBER) != 0) {
+            olderMember = self;
+        }
         return started;
+    }
+
+    /** Adds this to the delay of every message from or to a member, in place of what the seed has drawn. */
+    public void place(long member, Duration remoteness) {
+        remotenessNanos.put(hosts.getOrDefault(member, member), remoteness.toNanos());
+    }
+
+    private long remotenessNanos(long member) {
+        return remotenessNanos.computeIfAbsent(hosts.getOrDefault(member, member), host -> {
+            long drawn = TimeUnit.MICROSECONDS.toNanos(options.of(Setting.DISTANCE_MICROS));
+            return options.stream("place of " + host).nextBoolean() ? Math.min(drawn, calmNanosMax() / 2) : 0;
+        });
+    }
+
+    /** From now on this member behaves as one of release 0.3.0. */
+    public void downgrade(long member) {
+        olderMember = member;
     }
 
     /** The process that a connection to a member would reach. */
@@ -219,7 +242,7 @@ public final class Network {
      * connections may not have been noticed yet.
      */
     public void signal(Link link, Runnable arrival) {
-        loop.later(wire, delay(chance), () -> pass(ofHosts(link), arrival));
+        loop.later(wire, delay(link, chance), () -> pass(ofHosts(link), arrival));
     }
 
     private void pass(Link link, Runnable arrival) {
@@ -259,7 +282,9 @@ public final class Network {
             tally.count("packets lost");
             return;
         }
-        Packet packet = new Packet(packets, sender, target, new Track(link, lane), payload);
+        boolean isOlder = link.from() == olderMember || link.to() == olderMember;
+        Bytes understood = isOlder ? PeerCodec.encode(OlderRelease.withoutLaterFields(decode(payload))) : payload;
+        Packet packet = new Packet(packets, sender, target, new Track(link, lane), understood);
         bandwidths
                 .computeIfAbsent(link, unused -> new Bandwidth(loop, wire, options.of(Setting.LINK_KILOBITS)))
                 .send(
@@ -273,10 +298,10 @@ public final class Network {
         Link link = packet.track().link();
         Bytes payload = packet.payload();
         traffic.carried(link, packet.track().lane(), payload);
-        dispatch(packet, inNanos + delay(random));
+        dispatch(packet, inNanos + delay(link, random));
         if (happens(Setting.DUPLICATE_PERMILLE) && !isProposal(payload)) {
             tally.count("packets doubled");
-            dispatch(packet, inNanos + delay(random));
+            dispatch(packet, inNanos + delay(link, random));
         }
         if (happens(Setting.REPLAY_PERMILLE) && !isProposal(payload)) {
             tally.count("packets replayed late");
@@ -313,10 +338,11 @@ public final class Network {
     private record Packet(
             long number, Host sender, @Nullable Endpoint target, Track track, Bytes payload) {}
 
-    private long delay(SplittableRandom source) {
+    private long delay(Link link, SplittableRandom source) {
         long mean = TimeUnit.MICROSECONDS.toNanos(options.of(Setting.LINK_MEAN_MICROS));
         long least = TimeUnit.MICROSECONDS.toNanos(options.of(Setting.LINK_MIN_MICROS));
-        long drawn = least + (long) (-Math.log(1 - source.nextDouble()) * mean);
+        long distance = remotenessNanos(link.from()) + remotenessNanos(link.to());
+        long drawn = least + distance + (long) (-Math.log(1 - source.nextDouble()) * mean);
         return isCalm ? Math.min(drawn, calmNanosMax()) : drawn;
     }
 

@@ -103,6 +103,12 @@ public enum Setting {
     LINK_KILOBITS(random -> pick(random, 0, 100_000, 1_000_000)),
     /** Whether {@code --fast-failover} is on. */
     FAST_FAILOVER(random -> pick(random, 0, 1, 1, 1)),
+    /** Each member is either remote or not. A remote one adds this to the delay of its messages, and of those to it. */
+    DISTANCE_MICROS(random -> pick(random, 0, 0, 1000, 10_000)),
+    /** When leaders let their followers commit: 0 = never, 1 = where it gains, 2 = always, 3 = now and then. */
+    ANNOUNCING(random -> pick(random, 0, 1, 2, 2, 3, 3)),
+    /** Whether the first member lacks the fields of messages that release 0.3.0 lacks. */
+    OLDER_MEMBER(random -> pick(random, 0, 0, 0, 1)),
     /** So many learners are kept in the cluster; if any, each member that joins has {@code --replica}. */
     REPLICAS(random -> 0),
     /** Which {@link DataLoss} members with autopilot suffer, from 1; 0 = no autopilot. Set by scenarios. */

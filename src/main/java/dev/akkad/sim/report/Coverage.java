@@ -15,6 +15,7 @@ public final class Coverage {
     public static final String STRUCK = "struck: ";
 
     private static final List<String> BRANCHES = List.of(
+            "announcements",
             "answers lost",
             "compactions answered",
             "connections given up",
@@ -46,6 +47,7 @@ public final class Coverage {
             "packets replayed late",
             "reads answered by a starting member",
             "reads during an adoption",
+            "reads of an announced index",
             "refused: COMPACTED",
             "refused: DONE_WITHOUT_ANSWER",
             "refused: NO_SPACE",

@@ -56,7 +56,7 @@ public final class PriorityScripts {
         stage.expect("the preferred member is tried after 1, 2, 4, 8 and 16 minutes", transfers == 5);
     }
 
-    private static AutopilotSettings priority(int priority) {
+    static AutopilotSettings priority(int priority) {
         return new AutopilotSettings(
                 false,
                 0,

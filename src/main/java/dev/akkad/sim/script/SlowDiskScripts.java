@@ -89,6 +89,15 @@ public final class SlowDiskScripts {
                 revisionAt(member) == stage.world.revisions().last());
     }
 
+    /** The member may apply what its disk lacks, but only the leader's disk has this entry. */
+    public static void announceToAStalledDisk(Stage stage) {
+        SimMember member = stage.followers().get(0);
+        proveSlow(stage, member);
+        stage.isolate(stage.followers().get(1));
+        stall(stage, member, SECOND);
+        put(stage, member, 1);
+    }
+
     /** The disk stalls again just as the record is to be written. */
     private static void proveSlow(Stage stage, SimMember member) {
         stall(stage, member, SECOND);

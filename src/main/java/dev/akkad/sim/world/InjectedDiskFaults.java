@@ -95,7 +95,7 @@ public final class InjectedDiskFaults implements DiskFaults, DeleteRoom.Disk {
         marks = SpaceGuard.Marks.DEFAULT.times((double) bytes / (1 << 30));
     }
 
-    void leaveFree(long bytes) {
+    public void leaveFree(long bytes) {
         limit(usedBytes() + bytes);
     }
 

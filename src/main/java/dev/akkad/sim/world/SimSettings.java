@@ -2,6 +2,7 @@ package dev.akkad.sim.world;
 
 import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.client.auth.AuthSettings;
+import dev.akkad.member.runtime.settings.Announcing;
 import dev.akkad.member.runtime.settings.AutopilotSettings;
 import dev.akkad.member.runtime.settings.MemberSettings;
 import dev.akkad.sim.options.DataLoss;
@@ -12,10 +13,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.SplittableRandom;
 
 /** The flags of a simulated member, from the options of its run. */
 public final class SimSettings {
     private static final int LEARNERS_MAX = 2;
+
+    /** How often a leader that announces now and then decides anew. */
+    private static final long COIN_NANOS = Duration.ofMillis(50).toNanos();
 
     private SimSettings() {}
 
@@ -54,7 +59,7 @@ public final class SimSettings {
                                 options.count(Setting.ELECTION_TICKS),
                                 Duration.ofMillis(options.of(Setting.PROGRESS_MILLIS)),
                                 Duration.ofMinutes(1))
-                        .withFastFailover(options.of(Setting.FAST_FAILOVER) != 0),
+                        .with(options.of(Setting.FAST_FAILOVER) != 0, announcing(world)),
                 world.bounds().limits(),
                 new MemberSettings.AutoCompaction(
                         MemberSettings.AutoCompaction.Mode.PERIODIC, options.of(Setting.KEPT_MILLIS)),
@@ -69,5 +74,17 @@ public final class SimSettings {
                         Optional.empty()),
                 AuthSettings.DEFAULT,
                 reconfiguration);
+    }
+
+    private static Announcing announcing(World world) {
+        return switch (world.options().count(Setting.ANNOUNCING)) {
+            case 0 -> Announcing.NEVER;
+            case 1 -> Announcing.WHERE_IT_GAINS;
+            case 2 -> _ -> true;
+            default ->
+                _ -> new SplittableRandom(world.options().seed() * Integer.MAX_VALUE
+                                + world.loop().nowNanos() / COIN_NANOS)
+                        .nextBoolean();
+        };
     }
 }

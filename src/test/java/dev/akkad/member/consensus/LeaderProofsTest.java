@@ -58,7 +58,7 @@ final class LeaderProofsTest {
     }
 
     private PendingRead renewal(long lease) {
-        return read(new LeaderProof(lease, true));
+        return read(new LeaderProof(lease, true, 0, 0));
     }
 
     private static Request put(int bytes) {
@@ -98,7 +98,7 @@ final class LeaderProofsTest {
     void answersThatNeedTheMachineWaitForIt() {
         carryOut(Input.Campaign.INSTANCE);
         PendingRead list = read(null);
-        PendingRead unknown = read(new LeaderProof(LEASE, false));
+        PendingRead unknown = read(new LeaderProof(LEASE, false, 0, 0));
 
         assertThat(waiting(list, unknown)).containsExactly(list, unknown);
     }

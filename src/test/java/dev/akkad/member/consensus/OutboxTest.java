@@ -119,7 +119,7 @@ final class OutboxTest {
     @Test
     void aPeerWithRecentClientRequestsIsNotifiedAtOnce() {
         sendCloseEntries();
-        outbox.heard(new Message.ReadIndexRequest(TERM, PEER, LEADER, 1));
+        outbox.heard(new Message.ReadIndexRequest(TERM, PEER, LEADER, 1, true));
         clock.advance(MILLI);
         send(entries(3, 1));
         sent.clear();

@@ -67,8 +67,8 @@ final class LeaseCallersTest {
     }
 
     @Test
-    void aForwardedCallNamesItsCaller() {
-        assertThat(LeaseCallers.forwarded(keepAlive(Principal.NOBODY)))
-                .isEqualTo(new PeerMessage.KeepAliveRequest(1, LEASE, Principal.NOBODY));
+    void aForwardedCallNamesItsCallerAndItsTerm() {
+        assertThat(LeaseCallers.forwarded(keepAlive(Principal.NOBODY), 7))
+                .isEqualTo(new PeerMessage.KeepAliveRequest(1, LEASE, Principal.NOBODY, 7));
     }
 }

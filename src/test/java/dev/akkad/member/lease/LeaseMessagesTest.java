@@ -44,7 +44,7 @@ final class LeaseMessagesTest {
 
     @Test
     void onlyKeysLeaveTheLaneOfHeartbeats() {
-        messages.send(2, new PeerMessage.KeepAliveResponse(1, 5));
+        messages.send(2, new PeerMessage.KeepAliveResponse(1, 5, 0));
         messages.send(2, new PeerMessage.TimeToLiveResponse(2, true, 5, 9, List.of()));
         messages.send(2, keys(3, 1));
 

@@ -93,7 +93,8 @@ final class PeerDecisionsTest {
                 false,
                 false,
                 Candidacy.NONE,
-                of.id());
+                of.id(),
+                0);
     }
 
     private static PeerMessage message(Lineage of, SplittableRandom random) {
@@ -103,7 +104,7 @@ final class PeerDecisionsTest {
                 new PeerMessage.RaftBatch(List.of(), of.id()),
                 PeerMessage.HashAnswer.ofKeys(1, PeerMessage.HashState.values()[0], 1, 0, 0)
                         .from(of.id(), 0),
-                new PeerMessage.KeepAliveResponse(1, 5),
+                new PeerMessage.KeepAliveResponse(1, 5, 0),
                 new PeerMessage.AmIKnown(),
                 new PeerMessage.YouAreKnown(true),
                 new PeerMessage.YouAreKnown(false),

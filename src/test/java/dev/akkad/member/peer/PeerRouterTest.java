@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** The codec thread stands still here, as it does while Jackson loads. */
 final class PeerRouterTest {
     private static final PeerMessage RARE = new PeerMessage.ChangeRefused(1, EtcdError.STOPPED, 3);
-    private static final PeerMessage FREQUENT = new PeerMessage.KeepAliveResponse(1, 5);
+    private static final PeerMessage FREQUENT = new PeerMessage.KeepAliveResponse(1, 5, 0);
 
     private final List<PeerMessage> sent = new ArrayList<>();
     private final List<Runnable> codecTasks = new ArrayList<>();
@@ -148,7 +148,7 @@ final class PeerRouterTest {
 
     private static Bytes ping(Protocol protocol) {
         return PeerCodec.encode(
-                new PeerMessage.RoundTrip(7, false, protocol.number(), 0, 0, 0, false, false, Candidacy.NONE, 0));
+                new PeerMessage.RoundTrip(7, false, protocol.number(), 0, 0, 0, false, false, Candidacy.NONE, 0, 0));
     }
 
     private Bytes echo(long sentNanos) {

@@ -21,8 +21,8 @@ final class ProbedLinkTest {
         }
         assertThat(link.isSilent()).isTrue();
 
-        assertThat(link.answered(new PeerProbe.Echoed(2, 0, 0), 4 * SECOND, 0)).isTrue();
-        assertThat(link.answered(new PeerProbe.Echoed(2, 0, 0), 5 * SECOND, 0)).isFalse();
+        assertThat(link.answered(new PeerProbe.Echoed(2, 0, 4 * SECOND, 0), 0)).isTrue();
+        assertThat(link.answered(new PeerProbe.Echoed(2, 0, 5 * SECOND, 0), 0)).isFalse();
         assertThat(link.isSilent()).isFalse();
         assertThat(link.roundTripNanos()).isEqualTo(SECOND / 2);
     }
@@ -53,7 +53,7 @@ final class ProbedLinkTest {
         long wallMillis = 1_000_000;
         for (int i = 0; i < 30; i++) {
             link.sent(i * SECOND);
-            link.answered(new PeerProbe.Echoed(2, i * SECOND, wallMillis + driftMillis), i * SECOND, wallMillis);
+            link.answered(new PeerProbe.Echoed(2, i * SECOND, i * SECOND, wallMillis + driftMillis), wallMillis);
         }
     }
 }

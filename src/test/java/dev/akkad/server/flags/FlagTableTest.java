@@ -43,6 +43,7 @@ class FlagTableTest {
             "fast-failover",
             "wait-for-leader",
             "apply-ahead-of-disk",
+            "commit-at-followers",
             "paths-relative-to-file",
             "initial-auth",
             "backup-file",

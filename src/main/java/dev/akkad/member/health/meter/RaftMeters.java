@@ -1,5 +1,6 @@
 package dev.akkad.member.health.meter;
 
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
@@ -21,6 +22,9 @@ public final class RaftMeters {
 
     /** Entries that may be applied although the journal lacks them. */
     public final AtomicLong aheadOfDisk = new AtomicLong();
+
+    /** Whether this member leads, and lets its followers commit by themselves. */
+    public final AtomicBoolean announces = new AtomicBoolean();
 
     public final LongAdder journalBytes = new LongAdder();
 

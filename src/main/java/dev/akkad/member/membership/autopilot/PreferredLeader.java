@@ -56,13 +56,17 @@ public final class PreferredLeader {
     }
 
     private void yieldTo(LeaderPriorities.Preferred voter) {
+        String advantage = switch (voter.reason()) {
+            case HIGHER_PRIORITY -> "has a higher priority";
+            case NEARER_TO_MAJORITY -> "is nearer to a majority";
+        };
         if (voter.isDue()) {
             steps.take(
-                    "transfer leadership to member %x, which has a higher priority".formatted(voter.memberId()),
+                    "transfer leadership to member %x, which %s".formatted(voter.memberId(), advantage),
                     reply -> context.member().moveLeader(voter.memberId(), reply));
         } else {
-            steps.waiting("member %x has a higher priority, and leads when it has been in sync for %s min"
-                    .formatted(voter.memberId(), voter.delay().toMinutes()));
+            steps.waiting("member %x %s, and leads when it has been in sync for %s min"
+                    .formatted(voter.memberId(), advantage, voter.delay().toMinutes()));
         }
     }
 }

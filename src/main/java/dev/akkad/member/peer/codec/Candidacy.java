@@ -1,7 +1,7 @@
 package dev.akkad.member.peer.codec;
 
 /**
- * What a member announces for {@code --leader-priority}.
+ * What a member announces so that priorities and distances can choose the leader.
  *
  * @param appliedIndex 0 while the member is unfit to lead
  * @param transfers the number of the latest leadership transfer that it knows of; 0 = none
@@ -9,6 +9,6 @@ package dev.akkad.member.peer.codec;
  * @param waitMillis how long a voter must be in sync before the next one
  */
 public record Candidacy(int priority, long appliedIndex, long transfers, long transferAgeMillis, long waitMillis) {
-    /** Of a cluster without priorities. */
+    /** Of a cluster without priorities, whose members are near each other. */
     public static final Candidacy NONE = new Candidacy(0, 0, 0, 0, 0);
 }

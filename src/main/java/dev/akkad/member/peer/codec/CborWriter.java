@@ -94,6 +94,11 @@ final class CborWriter {
         return value < 0 ? head(NEGATIVE, ~value) : head(POSITIVE, value);
     }
 
+    /** The last field of a record is left out while it is 0, which is what its absence means to a reader. */
+    CborWriter lastNumber(long value) {
+        return value == 0 ? this : number(value);
+    }
+
     CborWriter bool(boolean value) {
         return put(value ? TRUE : FALSE);
     }

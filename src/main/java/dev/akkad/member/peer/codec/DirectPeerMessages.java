@@ -49,24 +49,20 @@ final class DirectPeerMessages {
 
     static void write(CborWriter out, PeerMessage message) {
         if (message instanceof RaftBatch m) {
-            out.kind("raft").list(m.messages(), DirectRaftMessages::write);
-            writeHistory(out, m.history());
+            out.kind("raft").list(m.messages(), DirectRaftMessages::write).lastNumber(m.history());
         } else if (message instanceof RoundTrip m) {
             out.kind("roundTrip").number(m.sentNanos()).bool(m.echo());
             out.number(m.protocol()).number(m.source()).number(m.wallMillis());
             out.number(m.entryBytesMax()).bool(m.stalled()).bool(m.replica());
-            if (m.history() != 0 || !m.candidacy().equals(Candidacy.NONE)) {
-                writeCandidacy(out, m.candidacy());
-            }
-            writeHistory(out, m.history());
+            writeEndOfRoundTrip(out, m);
         } else if (message instanceof KeepAliveRequest m) {
             out.kind("keepAlive").number(m.correlation()).number(m.leaseId());
-            writeCaller(out, m.caller());
+            writeCaller(out, m.caller(), m.term());
         } else if (message instanceof KeepAliveResponse m) {
-            out.kind("keptAlive").number(m.correlation()).number(m.ttlSeconds());
+            out.kind("keptAlive").number(m.correlation()).number(m.ttlSeconds()).lastNumber(m.term());
         } else if (message instanceof TimeToLiveRequest m) {
             out.kind("timeToLive").number(m.correlation()).number(m.leaseId()).bool(m.keys());
-            writeCaller(out, m.caller());
+            writeCaller(out, m.caller(), m.term());
         } else if (message instanceof TimeToLiveResponse m) {
             out.kind("timeLeft").number(m.correlation()).bool(m.leads()).number(m.ttlSeconds());
             out.number(m.grantedTtlSeconds()).list(m.keys(), CborWriter::bytes);
@@ -127,10 +123,12 @@ final class DirectPeerMessages {
                         in.laterBool(),
                         in.laterBool(),
                         readCandidacy(in),
+                        in.laterNumber(),
                         in.laterNumber());
-            case "keepAlive" -> new KeepAliveRequest(in.number(), in.number(), readCaller(in));
-            case "keptAlive" -> new KeepAliveResponse(in.number(), in.number());
-            case "timeToLive" -> new TimeToLiveRequest(in.number(), in.number(), in.bool(), readCaller(in));
+            case "keepAlive" -> new KeepAliveRequest(in.number(), in.number(), readCaller(in), in.laterNumber());
+            case "keptAlive" -> new KeepAliveResponse(in.number(), in.number(), in.laterNumber());
+            case "timeToLive" ->
+                new TimeToLiveRequest(in.number(), in.number(), in.bool(), readCaller(in), in.laterNumber());
             case "timeLeft" ->
                 new TimeToLiveResponse(in.number(), in.bool(), in.number(), in.number(), in.list(CborReader::bytes));
             case "chunk" -> readWithoutTokens(in);
@@ -148,9 +146,10 @@ final class DirectPeerMessages {
         return message;
     }
 
-    private static void writeCaller(CborWriter out, Principal caller) {
-        if (!caller.equals(Principal.SELF)) {
+    private static void writeCaller(CborWriter out, Principal caller, long term) {
+        if (term != 0 || !caller.equals(Principal.SELF)) {
             out.size(2).bytes(Bytes.utf8(caller.user())).number(caller.authRevision());
+            out.lastNumber(term);
         }
     }
 
@@ -162,15 +161,20 @@ final class DirectPeerMessages {
         return new Principal(in.bytes().utf8(), in.number());
     }
 
+    /** Empty fields at the end are left out. */
+    private static void writeEndOfRoundTrip(CborWriter out, RoundTrip m) {
+        if (m.majorityMicros() != 0) {
+            writeCandidacy(out, m.candidacy());
+            out.number(m.history()).number(m.majorityMicros());
+        } else if (m.history() != 0 || !m.candidacy().equals(Candidacy.NONE)) {
+            writeCandidacy(out, m.candidacy());
+            out.lastNumber(m.history());
+        }
+    }
+
     private static void writeCandidacy(CborWriter out, Candidacy c) {
         out.size(5).number(c.priority()).number(c.appliedIndex());
         out.number(c.transfers()).number(c.transferAgeMillis()).number(c.waitMillis());
-    }
-
-    private static void writeHistory(CborWriter out, long history) {
-        if (history != 0) {
-            out.number(history);
-        }
     }
 
     private static Candidacy readCandidacy(CborReader in) {

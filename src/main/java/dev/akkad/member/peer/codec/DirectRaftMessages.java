@@ -9,7 +9,7 @@ final class DirectRaftMessages {
     static void write(CborWriter out, Message message) {
         if (message instanceof Message.AppendRequest m) {
             begin(out, "append", m).number(m.prevIndex()).number(m.prevTerm()).number(m.commit());
-            out.list(m.entries(), RaftValues::writeEntry);
+            out.list(m.entries(), RaftValues::writeEntry).lastNumber(m.announced());
         } else if (message instanceof Message.AppendResponse m) {
             begin(out, "appended", m).bool(m.success()).number(m.index());
             out.number(m.hintIndex()).number(m.hintTerm());
@@ -21,9 +21,9 @@ final class DirectRaftMessages {
             begin(out, "forward", m).list(m.kinds(), (list, kind) -> list.number(RaftValues.code(kind)));
             out.list(m.payloads(), CborWriter::bytes);
         } else if (message instanceof Message.ReadIndexRequest m) {
-            begin(out, "readIndex", m).number(m.context());
+            begin(out, "readIndex", m).number(m.context()).bool(m.awaitsCommit());
         } else if (message instanceof Message.ReadIndexResponse m) {
-            begin(out, "readIndexed", m).number(m.context()).number(m.index());
+            begin(out, "readIndexed", m).number(m.context()).number(m.index()).lastNumber(m.announced());
         } else if (message instanceof Message.PreVoteRequest m) {
             begin(out, "preVote", m).number(m.lastIndex()).number(m.lastTerm());
         } else if (message instanceof Message.PreVoteResponse m) {
@@ -55,7 +55,14 @@ final class DirectRaftMessages {
         Message message = switch (kind) {
             case "append" ->
                 new Message.AppendRequest(
-                        term, from, to, in.number(), in.number(), in.number(), in.list(RaftValues::readEntry));
+                        term,
+                        from,
+                        to,
+                        in.number(),
+                        in.number(),
+                        in.number(),
+                        in.list(RaftValues::readEntry),
+                        in.laterNumber());
             case "appended" ->
                 new Message.AppendResponse(term, from, to, in.bool(), in.number(), in.number(), in.number());
             case "beat" -> new Message.Heartbeat(term, from, to, in.number(), in.number());
@@ -63,8 +70,9 @@ final class DirectRaftMessages {
             case "forward" ->
                 new Message.ForwardedProposal(
                         term, from, to, in.list(RaftValues::readKind), in.list(CborReader::slice));
-            case "readIndex" -> new Message.ReadIndexRequest(term, from, to, in.number());
-            case "readIndexed" -> new Message.ReadIndexResponse(term, from, to, in.number(), in.number());
+            case "readIndex" -> new Message.ReadIndexRequest(term, from, to, in.number(), in.laterBool());
+            case "readIndexed" ->
+                new Message.ReadIndexResponse(term, from, to, in.number(), in.number(), in.laterNumber());
             case "preVote" -> new Message.PreVoteRequest(term, from, to, in.number(), in.number());
             case "preVoted" -> new Message.PreVoteResponse(term, from, to, in.bool(), in.laterBool());
             case "vote" -> new Message.VoteRequest(term, from, to, in.number(), in.number(), in.bool());

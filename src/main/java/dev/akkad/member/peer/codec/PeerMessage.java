@@ -19,14 +19,22 @@ public sealed interface PeerMessage {
      * A follower forwards a keep-alive; {@code correlation} comes back.
      *
      * @param caller the client, whom the leader authorizes
+     * @param term the follower's when it sent this. A leader of that term may be a majority with it.
      */
     record KeepAliveRequest(
-            long correlation, long leaseId, @LaterField Principal caller) implements PeerMessage {}
+            long correlation,
+            long leaseId,
+            @LaterField Principal caller,
+            @LaterField long term) implements PeerMessage {}
 
-    /** @param ttlSeconds 0 = no such lease; meaningless unless the responder {@link #leads} */
-    record KeepAliveResponse(long correlation, long ttlSeconds) implements PeerMessage {
+    /**
+     * @param ttlSeconds 0 = no such lease; meaningless unless the responder {@link #leads}
+     * @param term that of the request. The response counts only while the follower is still in it, unless it is 0.
+     */
+    record KeepAliveResponse(
+            long correlation, long ttlSeconds, @LaterField long term) implements PeerMessage {
         public static KeepAliveResponse notLeader(long correlation) {
-            return new KeepAliveResponse(correlation, -1);
+            return new KeepAliveResponse(correlation, -1, 0);
         }
 
         public boolean leads() {
@@ -34,11 +42,13 @@ public sealed interface PeerMessage {
         }
     }
 
+    /** @param term as in {@link KeepAliveRequest} */
     record TimeToLiveRequest(
             long correlation,
             long leaseId,
             boolean keys,
-            @LaterField Principal caller) implements PeerMessage {}
+            @LaterField Principal caller,
+            @LaterField long term) implements PeerMessage {}
 
     /** The leader refuses the caller of a keep-alive or a TimeToLive. */
     record LeaseCallRefused(long correlation, EtcdError error) implements PeerMessage {}
@@ -190,6 +200,7 @@ public sealed interface PeerMessage {
      * @param stalled whether the sender is a leader that commits nothing
      * @param replica whether the sender runs with {@code --replica}
      * @param history as in {@link RaftBatch}
+     * @param majorityMicros the sender's round trip to its nearest majority; 0 = unknown
      */
     record RoundTrip(
             long sentNanos,
@@ -201,8 +212,8 @@ public sealed interface PeerMessage {
             @LaterField boolean stalled,
             @LaterField boolean replica,
             @LaterField Candidacy candidacy,
-
-            @LaterField long history)
+            @LaterField long history,
+            @LaterField long majorityMicros)
             implements PeerMessage {
         /** The {@code sentNanos} of one that only announces, and measures no round trip. */
         public static final long UNTIMED = 0;

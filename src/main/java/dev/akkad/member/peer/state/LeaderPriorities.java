@@ -14,7 +14,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when {@code --leader-priority} moves the leader. Pure and thread-safe.
+ * Decides when the leader moves to a voter of a higher {@code --leader-priority}, or else to one of the same priority
+ * that is much nearer to a majority. Pure and thread-safe.
  *
  * <p>A voter must have been in sync for a minute. Every transfer doubles that wait, up to an hour, until two hours pass
  * without one; so an hour has at most five. Members pass the latest transfer on to each other, so the limit holds
@@ -28,25 +29,35 @@ public final class LeaderPriorities {
     /** A voter is in sync if it has applied what was committed this many checks ago. Its announcement is one old. */
     private static final int LAG_CHECKS = 3;
 
-    /** A voter in sync that outranks the leader. @param isDue whether it has been in sync for {@code delay} */
-    public record Preferred(long memberId, Duration delay, boolean isDue) {}
+    public enum Reason {
+        HIGHER_PRIORITY,
+        NEARER_TO_MAJORITY
+    }
+
+    /** A voter in sync that should lead. @param isDue whether it has been so for {@code delay} */
+    public record Preferred(long memberId, Reason reason, Duration delay, boolean isDue) {}
 
     private record Transfer(long number, long millis, long waitMillis) {}
 
     private final int priority;
+    private final Distances distances;
     private final Map<Long, Candidacy> peers = new HashMap<>();
     private final Map<Long, Long> inSyncSinceMillis = new TreeMap<>();
+    private final Map<Long, Long> nearerSinceMillis = new TreeMap<>();
     private final Deque<Long> commits = new ArrayDeque<>();
     private @Nullable Transfer last;
     private long ledTerm;
 
-    public LeaderPriorities(int priority) {
+    public LeaderPriorities(int priority, Distances distances) {
         this.priority = priority;
+        this.distances = distances;
     }
 
-    /** Whether any member is known to have a priority. */
+    /** Whether any member is known to have a priority, or to be far away. */
     public synchronized boolean areInUse() {
-        return priority != 0 || peers.values().stream().anyMatch(peer -> peer.priority() != 0);
+        return priority != 0
+                || peers.values().stream().anyMatch(peer -> peer.priority() != 0)
+                || distances.mayMoveLeader();
     }
 
     /** @param appliedIndex 0 if this member is unfit to lead */
@@ -80,16 +91,39 @@ public final class LeaderPriorities {
         long needed = Math.max(1, commits.size() > LAG_CHECKS ? commits.removeFirst() : commits.getFirst());
         List<Long> inSync =
                 voters.stream().filter(id -> of(id).appliedIndex() >= needed).toList();
-        inSyncSinceMillis.keySet().retainAll(term == ledTerm ? inSync : List.of());
-        inSync.forEach(id -> inSyncSinceMillis.putIfAbsent(id, nowMillis));
+        List<Long> nearer = inSync.stream()
+                .filter(id -> of(id).priority() == priority && distances.isMuchNearerToMajority(id))
+                .toList();
+        if (term != ledTerm) {
+            forgetVoters();
+        }
         ledTerm = term;
-        long wait = waitMillis(nowMillis);
+        keepSince(inSyncSinceMillis, inSync, nowMillis);
+        keepSince(nearerSinceMillis, nearer, nowMillis);
         return inSyncSinceMillis.entrySet().stream()
                 .filter(voter -> rank(voter.getKey()) > priority)
                 .max(Comparator.<Map.Entry<Long, Long>>comparingInt(voter -> rank(voter.getKey()))
                         .thenComparing(Map.Entry::getValue, Comparator.reverseOrder()))
-                .map(best ->
-                        new Preferred(best.getKey(), Duration.ofMillis(wait), nowMillis - best.getValue() >= wait));
+                .map(best -> preferred(best, Reason.HIGHER_PRIORITY, nowMillis))
+                .or(() -> nearerSinceMillis.entrySet().stream()
+                        .min(Map.Entry.comparingByValue())
+                        .map(best -> preferred(best, Reason.NEARER_TO_MAJORITY, nowMillis)));
+    }
+
+    private static void keepSince(Map<Long, Long> sinceMillis, List<Long> voters, long nowMillis) {
+        sinceMillis.keySet().retainAll(voters);
+        voters.forEach(id -> sinceMillis.putIfAbsent(id, nowMillis));
+    }
+
+    private void forgetVoters() {
+        inSyncSinceMillis.clear();
+        nearerSinceMillis.clear();
+    }
+
+    private Preferred preferred(Map.Entry<Long, Long> voterSince, Reason reason, long nowMillis) {
+        long wait = waitMillis(nowMillis);
+        boolean isDue = nowMillis - voterSince.getValue() >= wait;
+        return new Preferred(voterSince.getKey(), reason, Duration.ofMillis(wait), isDue);
     }
 
     /** A voter's priority if it is in sync, or else the lowest. */
@@ -98,17 +132,18 @@ public final class LeaderPriorities {
     }
 
     /**
-     * Counts a transfer even if it will fail, because it holds up writes. One against the priorities is an operator's,
-     * and stands for at least ten minutes.
+     * Counts a transfer even if it will fail, because it holds up writes. One that these rules did not ask for is an
+     * operator's, and stands for at least ten minutes.
      */
     public synchronized void transferBegins(long to, long nowMillis) {
         int target = of(to).priority();
-        boolean isPreferred = target > priority && peers.keySet().stream().noneMatch(peer -> rank(peer) > target);
+        boolean isBetter = target > priority || nearerSinceMillis.containsKey(to);
+        boolean isPreferred = isBetter && peers.keySet().stream().noneMatch(peer -> rank(peer) > target);
         long wait = isPreferred
                 ? Math.min(2 * waitMillis(nowMillis), WAIT_MILLIS_MAX)
                 : Math.max(waitMillis(nowMillis), OPERATOR_WAIT_MILLIS);
         last = new Transfer(transfers() + 1, nowMillis, wait);
-        inSyncSinceMillis.clear();
+        forgetVoters();
     }
 
     private long waitMillis(long nowMillis) {

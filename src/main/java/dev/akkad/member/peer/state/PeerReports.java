@@ -46,6 +46,12 @@ public final class PeerReports {
         return received.get(peer);
     }
 
+    /** Whether the peer has last reported that its disk is full, or so nearly full that it limits deletes. */
+    public synchronized boolean isNearlyFull(long peer) {
+        Received last = received.get(peer);
+        return last != null && (last.report().diskFull() || last.report().roomBytes() > 0);
+    }
+
     /** The highest commit index that a peer has reported. */
     public synchronized long committed() {
         return received.values().stream()

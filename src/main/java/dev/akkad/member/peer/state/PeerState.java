@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** The transport to the other members, and what is known of them. Thread-safe; outlives every actor. */
 public final class PeerState {
     public final Connections connections = new Connections();
+    public final Distances distances = new Distances();
 
     public final PeerReports reports = new PeerReports();
     public final DeleteRoom deleteRoom = new DeleteRoom(reports);
@@ -31,11 +32,11 @@ public final class PeerState {
 
     /** @param fitIndex this member's applied index, or 0 while it is unfit to lead */
     public PeerState(int leaderPriority, LongSupplier fitIndex) {
-        this.priorities = new LeaderPriorities(leaderPriority);
+        this.priorities = new LeaderPriorities(leaderPriority, distances);
         this.fitIndex = fitIndex;
     }
 
-    /** What this member announces for {@code --leader-priority}. */
+    /** What this member announces so that the right one leads. */
     public Candidacy candidacy(long nowMillis) {
         return priorities.candidacy(fitIndex.getAsLong(), nowMillis);
     }

@@ -23,8 +23,13 @@ public sealed interface LeaseCommand {
      * A client's keep-alive; answered through {@code PendingRequests} under {@code id}.
      *
      * @param revision this member's revision when the request arrived; at a later one the lease may be gone
+     * @param askerTerm the term in which a follower has forwarded it, or 0
      */
-    record KeepAlive(long id, Principal caller, long leaseId, long revision) implements LeaseCommand {}
+    record KeepAlive(long id, Principal caller, long leaseId, long revision, long askerTerm) implements LeaseCommand {
+        public KeepAlive(long id, Principal caller, long leaseId, long revision) {
+            this(id, caller, leaseId, revision, 0);
+        }
+    }
 
     record TimeToLive(long id, Principal caller, long leaseId, boolean keys) implements LeaseCommand {}
 

@@ -78,13 +78,25 @@ public record MemberSettings(
             boolean tickAdvance,
             boolean fastFailover,
             boolean mayRunAhead,
+            Announcing announcing,
             Duration peerSilence) {
         public Timing(
                 Duration tick, int heartbeatTicks, int electionTicks, Duration watchProgress, Duration slowApply) {
-            this(tick, heartbeatTicks, electionTicks, watchProgress, slowApply, true, true, true, true, Duration.ZERO);
+            this(
+                    tick,
+                    heartbeatTicks,
+                    electionTicks,
+                    watchProgress,
+                    slowApply,
+                    true,
+                    true,
+                    true,
+                    true,
+                    Announcing.WHERE_IT_GAINS,
+                    Duration.ZERO);
         }
 
-        public Timing withFastFailover(boolean isOn) {
+        public Timing with(boolean isFailoverFast, Announcing when) {
             return new Timing(
                     tick,
                     heartbeatTicks,
@@ -93,8 +105,9 @@ public record MemberSettings(
                     slowApply,
                     preVote,
                     tickAdvance,
-                    isOn,
+                    isFailoverFast,
                     mayRunAhead,
+                    when,
                     peerSilence);
         }
 

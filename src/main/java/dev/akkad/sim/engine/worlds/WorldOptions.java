@@ -28,7 +28,12 @@ final class WorldOptions {
             List.of(Setting.QUOTA_BYTES.key(), Setting.QUEUES.key(), Fault.DISK_FULL.key(), Fault.SMALL_VOLUME.key());
 
     /** Off unless asked for too, so that a seed which a test names keeps its faults and its elections. */
-    private static final List<String> ADDED_LATER = List.of(Setting.FAST_FAILOVER.key(), Fault.FALSE_ALARM.key());
+    private static final List<String> ADDED_LATER = List.of(
+            Setting.FAST_FAILOVER.key(),
+            Fault.FALSE_ALARM.key(),
+            Setting.DISTANCE_MICROS.key(),
+            Setting.ANNOUNCING.key(),
+            Setting.OLDER_MEMBER.key());
 
     /** Most programs are through in seconds, and must meet faults in that time. */
     private static final long FAULTS_FACTOR = 2;

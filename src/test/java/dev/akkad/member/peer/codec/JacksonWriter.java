@@ -7,7 +7,9 @@ import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.std.StdSerializer;
 import dev.akkad.base.Bytes;
+import dev.akkad.machine.request.Principal;
 import dev.akkad.raft.Entry;
+import dev.akkad.raft.Message;
 import dev.akkad.raft.WitnessState;
 import java.io.IOException;
 
@@ -15,10 +17,28 @@ import java.io.IOException;
 final class JacksonWriter {
     private static final ObjectMapper MAPPER = JacksonCodec.mapper().registerModule(frequentValues());
 
-    @SuppressWarnings("UnusedMethod") // Jackson reads its annotation
+    @SuppressWarnings("UnusedMethod") // Jackson reads the annotations.
     private interface WithHistory {
         @JsonSerialize(using = UnlessZeroWriter.class)
         long history();
+
+        @JsonSerialize(using = UnlessZeroWriter.class)
+        long majorityMicros();
+    }
+
+    @SuppressWarnings("UnusedMethod")
+    private interface WithAnnouncement {
+        @JsonSerialize(using = UnlessZeroWriter.class)
+        long announced();
+    }
+
+    @SuppressWarnings("UnusedMethod")
+    private interface WithTerm {
+        @JsonSerialize(using = CallerWriter.class)
+        Principal caller();
+
+        @JsonSerialize(using = UnlessZeroWriter.class)
+        long term();
     }
 
     private JacksonWriter() {}
@@ -34,7 +54,12 @@ final class JacksonWriter {
                 .addSerializer(WitnessState.class, new WitnessWriter())
                 .addSerializer(Entry.Kind.class, new KindWriter())
                 .setMixInAnnotation(PeerMessage.RaftBatch.class, WithHistory.class)
-                .setMixInAnnotation(PeerMessage.RoundTrip.class, WithHistory.class);
+                .setMixInAnnotation(PeerMessage.RoundTrip.class, WithHistory.class)
+                .setMixInAnnotation(Message.AppendRequest.class, WithAnnouncement.class)
+                .setMixInAnnotation(Message.ReadIndexResponse.class, WithAnnouncement.class)
+                .setMixInAnnotation(PeerMessage.KeepAliveRequest.class, WithTerm.class)
+                .setMixInAnnotation(PeerMessage.KeepAliveResponse.class, WithTerm.class)
+                .setMixInAnnotation(PeerMessage.TimeToLiveRequest.class, WithTerm.class);
     }
 
     static final class EntryWriter extends StdSerializer<Entry> {
@@ -55,7 +80,7 @@ final class JacksonWriter {
         }
     }
 
-    /** For a last field, which is left out while it is 0. */
+    /** For the last fields, which are left out while they are 0. */
     static final class UnlessZeroWriter extends StdSerializer<Long> {
         private static final long serialVersionUID = 1L;
 
@@ -65,8 +90,30 @@ final class JacksonWriter {
 
         @Override
         public void serialize(Long value, JsonGenerator out, SerializerProvider provider) throws IOException {
-            if (value != 0) {
+            if (value != 0 || out.currentValue() instanceof PeerMessage.RoundTrip trip && trip.majorityMicros() != 0) {
                 out.writeNumber(value);
+            }
+        }
+    }
+
+    /** {@link Principal#SELF} is left out, unless a term follows it. */
+    static final class CallerWriter extends StdSerializer<Principal> {
+        private static final long serialVersionUID = 1L;
+
+        CallerWriter() {
+            super(Principal.class);
+        }
+
+        @Override
+        public void serialize(Principal caller, JsonGenerator out, SerializerProvider provider) throws IOException {
+            long term = out.currentValue() instanceof PeerMessage.KeepAliveRequest request
+                    ? request.term()
+                    : ((PeerMessage.TimeToLiveRequest) out.currentValue()).term();
+            if (term != 0 || !caller.equals(Principal.SELF)) {
+                out.writeStartArray(caller, 2);
+                out.writeBinary(Bytes.utf8(caller.user()).unsafeArray());
+                out.writeNumber(caller.authRevision());
+                out.writeEndArray();
             }
         }
     }
@@ -82,7 +129,8 @@ final class JacksonWriter {
         @Override
         public void serialize(Candidacy c, JsonGenerator out, SerializerProvider provider) throws IOException {
             if (!c.equals(Candidacy.NONE)
-                    || out.currentValue() instanceof PeerMessage.RoundTrip trip && trip.history() != 0) {
+                    || out.currentValue() instanceof PeerMessage.RoundTrip trip
+                            && (trip.history() != 0 || trip.majorityMicros() != 0)) {
                 long[] fields = {c.priority(), c.appliedIndex(), c.transfers(), c.transferAgeMillis(), c.waitMillis()};
                 out.writeArray(fields, 0, fields.length);
             }

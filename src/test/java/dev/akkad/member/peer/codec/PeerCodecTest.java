@@ -60,13 +60,27 @@ class PeerCodecTest {
                 new Message.ForwardedProposal(
                         2, 3, 1, List.of(Entry.Kind.COMMAND, Entry.Kind.CONFIG), List.of(Bytes.utf8("a"), Bytes.EMPTY)),
                 "9f64726166749f819f67666f72776172649f02030182000182416140ffffffff");
-        raft(new Message.ReadIndexRequest(2, 3, 1, 77), "9f64726166749f819f6972656164496e6465789f020301184dffffffff");
         raft(
-                new Message.ReadIndexResponse(2, 1, 3, 77, 101),
+                new Message.ReadIndexRequest(2, 3, 1, 77, true),
+                "9f64726166749f819f6972656164496e6465789f020301184df5ffffffff");
+        raft(
+                new Message.ReadIndexResponse(2, 1, 3, 77, 101, 102),
+                "9f64726166749f819f6b72656164496e64657865649f020103184d18651866ffffffff");
+        raft(
+                new Message.AppendRequest(2, 1, 3, 100, 1, 99, List.of(), 100),
+                "9f64726166749f819f66617070656e649f0201031864011863801864ffffffff");
+        GOLDEN.put(
+                new PeerMessage.KeepAliveRequest(1, -2, Principal.SELF, 4), "9f696b656570416c6976659f012182402004ffff");
+        GOLDEN.put(new PeerMessage.KeepAliveResponse(1, 60, 4), "9f696b657074416c6976659f01183c04ffff");
+        GOLDEN.put(
+                new PeerMessage.RoundTrip(7, false, 2, 5, 6, 8, true, true, Candidacy.NONE, 0, 3),
+                "9f69726f756e64547269709f07f402050608f5f58500000000000003ffff");
+        raft(
+                new Message.ReadIndexResponse(2, 1, 3, 77, 101, 0),
                 "9f64726166749f819f6b72656164496e64657865649f020103184d1865ffffffff");
         raft(new Message.TimeoutNow(2, 1, 3), "9f64726166749f819f6a74696d656f75744e6f779f020103ffffffff");
-        GOLDEN.put(new PeerMessage.KeepAliveRequest(1, -2, Principal.SELF), "9f696b656570416c6976659f0121ffff");
-        GOLDEN.put(new PeerMessage.KeepAliveRequest(1, -2, CALLER), "9f696b656570416c6976659f012182417503ffff");
+        GOLDEN.put(new PeerMessage.KeepAliveRequest(1, -2, Principal.SELF, 0), "9f696b656570416c6976659f0121ffff");
+        GOLDEN.put(new PeerMessage.KeepAliveRequest(1, -2, CALLER, 0), "9f696b656570416c6976659f012182417503ffff");
         GOLDEN.put(
                 new PeerMessage.LeaseCallRefused(1, EtcdError.USER_EMPTY),
                 "9f706c6561736543616c6c526566757365649f016a555345525f454d505459ffff");
@@ -74,9 +88,10 @@ class PeerCodecTest {
         GOLDEN.put(
                 new PeerMessage.LeaseOrderResponse(1, true, List.of(9L, 8L)),
                 "9f6d6c65617365734f7264657265649f01f5820908ffff");
-        GOLDEN.put(new PeerMessage.KeepAliveResponse(1, 60), "9f696b657074416c6976659f01183cffff");
+        GOLDEN.put(new PeerMessage.KeepAliveResponse(1, 60, 0), "9f696b657074416c6976659f01183cffff");
         GOLDEN.put(
-                new PeerMessage.TimeToLiveRequest(2, 9, true, CALLER), "9f6a74696d65546f4c6976659f0209f582417503ffff");
+                new PeerMessage.TimeToLiveRequest(2, 9, true, CALLER, 0),
+                "9f6a74696d65546f4c6976659f0209f582417503ffff");
         GOLDEN.put(
                 new PeerMessage.TimeToLiveResponse(2, true, 59, 60, List.of(Bytes.utf8("k"))),
                 "9f6874696d654c6566749f02f5183b183c81416bffff");
@@ -105,13 +120,13 @@ class PeerCodecTest {
         GOLDEN.put(new PeerMessage.YouAreRemoved(), "9f6772656d6f7665649fffff");
         GOLDEN.put(new PeerMessage.RemovedByForce(Lineage.FOUNDED.encode()), "9f66666f726365649f4410011801ffff");
         GOLDEN.put(
-                new PeerMessage.RoundTrip(7, false, 2, 5, 6, 8, true, true, Candidacy.NONE, 0),
+                new PeerMessage.RoundTrip(7, false, 2, 5, 6, 8, true, true, Candidacy.NONE, 0, 0),
                 "9f69726f756e64547269709f07f402050608f5f5ffff");
         GOLDEN.put(
-                new PeerMessage.RoundTrip(7, false, 2, 5, 6, 8, true, true, new Candidacy(-1, 2, 3, 4, 5), 0),
+                new PeerMessage.RoundTrip(7, false, 2, 5, 6, 8, true, true, new Candidacy(-1, 2, 3, 4, 5), 0, 0),
                 "9f69726f756e64547269709f07f402050608f5f5852002030405ffff");
         GOLDEN.put(
-                new PeerMessage.RoundTrip(7, false, 2, 5, 6, 8, true, true, Candidacy.NONE, 9),
+                new PeerMessage.RoundTrip(7, false, 2, 5, 6, 8, true, true, Candidacy.NONE, 9, 0),
                 "9f69726f756e64547269709f07f402050608f5f585000000000009ffff");
         GOLDEN.put(
                 new PeerMessage.RaftBatch(List.of(new Message.TimeoutNow(2, 1, 3)), 9),
@@ -268,6 +283,8 @@ class PeerCodecTest {
 
     @Test
     void fieldsThatAnOlderVersionDoesNotSendAreReadAsNothing() throws Exception {
+        assertThat(PeerCodec.decode(bytes("9f64726166749f819f6972656164496e6465789f020301184dffffffff")))
+                .isEqualTo(new PeerMessage.RaftBatch(List.of(new Message.ReadIndexRequest(2, 3, 1, 77, false)), 0));
         assertThat(PeerCodec.decode(bytes("9f64726166749f819f68707265566f7465649f020301f5ffffffff")))
                 .isEqualTo(new PeerMessage.RaftBatch(List.of(new Message.PreVoteResponse(2, 3, 1, true, false)), 0));
         assertThat(PeerCodec.decode(bytes("9f64726166749f819f6662656174656e9f02030105ffffffff")))
@@ -277,21 +294,21 @@ class PeerCodecTest {
         assertThat(PeerCodec.decode(bytes("9f686368756e6b41636b9f185001f4ffff")))
                 .isEqualTo(new PeerMessage.SnapshotAck(80, 1, false, 0, 0));
         assertThat(PeerCodec.decode(bytes("9f69726f756e64547269709f07f4ffff")))
-                .isEqualTo(new PeerMessage.RoundTrip(7, false, 0, 0, 0, 0, false, false, Candidacy.NONE, 0));
+                .isEqualTo(new PeerMessage.RoundTrip(7, false, 0, 0, 0, 0, false, false, Candidacy.NONE, 0, 0));
         assertThat(PeerCodec.decode(bytes("9f69726f756e64547269709f07f4020506ffff")))
-                .isEqualTo(new PeerMessage.RoundTrip(7, false, 2, 5, 6, 0, false, false, Candidacy.NONE, 0));
+                .isEqualTo(new PeerMessage.RoundTrip(7, false, 2, 5, 6, 0, false, false, Candidacy.NONE, 0, 0));
         assertThat(PeerCodec.decode(bytes("9f666368616e67659f076341444409816a687474703a2f2f683a31f5ffff")))
                 .isEqualTo(new PeerMessage.ChangeAsked(
                         7, MemberChange.Kind.ADD, 9, List.of("http://h:1"), true, 0, Principal.SELF));
         assertThat(PeerCodec.decode(bytes("9f6a74696d65546f4c6976659f0209f5ffff")))
-                .isEqualTo(new PeerMessage.TimeToLiveRequest(2, 9, true, Principal.SELF));
+                .isEqualTo(new PeerMessage.TimeToLiveRequest(2, 9, true, Principal.SELF, 0));
     }
 
     @Test
     void fieldsOfANewerVersionAreSkipped() throws Exception {
-        // ["keptAlive", [1, 2, 3]]
-        assertThat(PeerCodec.decode(bytes("82696b657074416c697665" + "83010203")))
-                .isEqualTo(new PeerMessage.KeepAliveResponse(1, 2));
+        // ["keptAlive", [1, 2, 3, 4]]
+        assertThat(PeerCodec.decode(bytes("82696b657074416c697665" + "8401020304")))
+                .isEqualTo(new PeerMessage.KeepAliveResponse(1, 2, 3));
     }
 
     @Test

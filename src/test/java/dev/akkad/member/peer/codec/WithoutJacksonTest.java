@@ -21,7 +21,7 @@ class WithoutJacksonTest {
         public Boolean call() throws CodecException {
             PeerMessage beat = new PeerMessage.RaftBatch(List.of(new Message.TimeoutNow(2, 1, 3)), 0);
             List<RaftEvent> events = List.of(new RaftEvent.TermStarted(7));
-            PeerMessage asked = new PeerMessage.TimeToLiveRequest(1, 2, true, Principal.NOBODY);
+            PeerMessage asked = new PeerMessage.TimeToLiveRequest(1, 2, true, Principal.NOBODY, 0);
             PeerMessage left = new PeerMessage.TimeToLiveResponse(1, true, 3, 4, List.of(Bytes.utf8("k")));
             return PeerCodec.decode(PeerCodec.encode(asked)).equals(asked)
                     && PeerCodec.decode(PeerCodec.encode(left)).equals(left)

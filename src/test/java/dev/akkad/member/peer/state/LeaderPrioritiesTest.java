@@ -14,7 +14,8 @@ import org.junit.jupiter.api.Test;
 final class LeaderPrioritiesTest {
     private static final long HOUR = 3600;
 
-    private LeaderPriorities leader = new LeaderPriorities(0);
+    private final Distances distances = new Distances();
+    private LeaderPriorities leader = new LeaderPriorities(0, distances);
     /** Also the commit index. */
     private long second = 100;
 
@@ -77,7 +78,7 @@ final class LeaderPrioritiesTest {
         }
         leader.transferBegins(1, 1000 * second);
         Candidacy announced = leader.candidacy(second, 1000 * second);
-        leader = new LeaderPriorities(0);
+        leader = new LeaderPriorities(0, distances);
         leader.told(9, announced, 1000 * second);
         return waited / 60;
     }

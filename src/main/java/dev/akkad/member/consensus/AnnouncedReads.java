@@ -1,0 +1,56 @@
+package dev.akkad.member.consensus;
+
+import dev.akkad.member.client.pending.ConfirmedRound;
+import dev.akkad.member.client.pending.PendingRead;
+import java.util.Comparator;
+import java.util.List;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.function.Consumer;
+import java.util.function.LongPredicate;
+
+/**
+ * Holds the reads whose index the leader has only announced, until that index is committed here. A later leader may
+ * discard the entry, and its log may then never grow that long. In {@code ConfirmedReads} such a read would block all
+ * later ones.
+ */
+final class AnnouncedReads {
+    private final Queue<ConfirmedRound> rounds = new PriorityQueue<>(Comparator.comparingLong(ConfirmedRound::index));
+    private long term;
+
+    /** @param announcedIn the current term */
+    void add(ConfirmedRound round, long announcedIn) {
+        if (rounds.isEmpty()) {
+            term = announcedIn;
+        }
+        rounds.add(round);
+    }
+
+    /** Passes on the rounds whose index is committed, and returns whether there were any. */
+    boolean release(long committed, Consumer<ConfirmedRound> released) {
+        boolean hasReleased = false;
+        while (!rounds.isEmpty() && rounds.element().index() <= committed) {
+            released.accept(rounds.remove());
+            hasReleased = true;
+        }
+        return hasReleased;
+    }
+
+    /** Whether the reads must ask again, because their index may never be committed. */
+    boolean areOutdated(long currentTerm) {
+        return !rounds.isEmpty() && term != currentTerm;
+    }
+
+    /** Removes and returns all reads. */
+    List<PendingRead> drain() {
+        List<PendingRead> reads =
+                rounds.stream().flatMap(round -> round.reads().stream()).toList();
+        rounds.clear();
+        return reads;
+    }
+
+    /** Drops the rounds that no client is waiting for. */
+    void keepOnly(LongPredicate isWaiting) {
+        rounds.removeIf(round -> round.reads().stream().noneMatch(read -> isWaiting.test(read.id())));
+    }
+}

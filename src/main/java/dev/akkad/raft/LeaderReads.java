@@ -1,0 +1,149 @@
+package dev.akkad.raft;
+
+import dev.akkad.raft.Message.ReadIndexRequest;
+import dev.akkad.raft.Message.ReadIndexResponse;
+import dev.akkad.raft.Step.ReadDropped;
+import dev.akkad.raft.Step.ReadReady;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+
+/**
+ * The leader's side of linearizable reads (thesis 6.4). A read gets its index once a majority is known to have been in
+ * this term after the read had arrived. No read is answered before an entry of this term is committed, because until
+ * then the leader does not know what its predecessors have committed.
+ *
+ * <p>A round of heartbeats finds such a majority for all reads that arrived before it began. A read that arrives during
+ * a round needs a later one, because the responses to this round may predate it.
+ */
+final class LeaderReads {
+    /**
+     * @param from the member that asks, which is a follower or this leader
+     * @param awaitsCommit whether that member can wait for an index that is only announced
+     */
+    private record Read(long from, long context, boolean awaitsCommit) {}
+
+    private record Round(long number, long index, List<Read> reads) {}
+
+    private record Held(Read read, long index) {}
+
+    private final Core core;
+    private final Replication replication;
+    private final Announcer announcer;
+    private final BooleanSupplier hasCommittedInTerm;
+    private final Deque<Round> open = new ArrayDeque<>();
+    private final List<Held> held = new ArrayList<>();
+    private List<Read> waiting = new ArrayList<>();
+    private long round;
+
+    LeaderReads(Core core, Replication replication, Announcer announcer, BooleanSupplier hasCommittedInTerm) {
+        this.core = core;
+        this.replication = replication;
+        this.announcer = announcer;
+        this.hasCommittedInTerm = hasCommittedInTerm;
+    }
+
+    /** The number of the last round that has begun, which heartbeats carry. */
+    long round() {
+        return round;
+    }
+
+    /** Nothing beyond this index is committed anywhere, although a follower may have committed more than the leader. */
+    long index() {
+        return Math.max(core.commit(), announcer.highest());
+    }
+
+    /**
+     * Whether a request that {@code asker} sent in this term needs no round. The asker was in this term after its own
+     * clients had called, and this leader still is. That proves nothing for other reads, because the request may be old.
+     */
+    boolean isConfirmedBy(long asker) {
+        return hasCommittedInTerm.getAsBoolean() && replication.isQuorumWith(asker);
+    }
+
+    void onOwnRead(long context) {
+        waiting.add(new Read(core.id(), context, true));
+        advance();
+    }
+
+    void onRequest(ReadIndexRequest request) {
+        Read read = new Read(request.from(), request.context(), request.awaitsCommit());
+        if (isConfirmedBy(request.from())) {
+            answer(read, index());
+        } else {
+            waiting.add(read);
+            advance();
+        }
+    }
+
+    /** Call when a heartbeat is answered, and when the commit index has advanced. */
+    void advance() {
+        answerHeld();
+        finishRounds();
+        if (open.isEmpty()) {
+            beginRound();
+        }
+    }
+
+    /** Whether reads wait that {@link #beginRound} would take. */
+    boolean needRound() {
+        return !waiting.isEmpty() && hasCommittedInTerm.getAsBoolean();
+    }
+
+    /** Rounds may overlap, because each has its own index. */
+    void beginRound() {
+        if (!needRound()) {
+            return;
+        }
+        round++;
+        open.add(new Round(round, index(), waiting));
+        waiting = new ArrayList<>();
+        if (replication.isAlone()) {
+            finishRounds();
+        } else {
+            replication.heartbeat(round, true);
+        }
+    }
+
+    private void finishRounds() {
+        while (!open.isEmpty() && replication.isRoundConfirmed(open.element().number())) {
+            Round confirmed = open.remove();
+            confirmed.reads().forEach(read -> answer(read, confirmed.index()));
+        }
+    }
+
+    private void answer(Read read, long index) {
+        long committed = Math.min(index, core.commit());
+        if (read.from() == core.id()) {
+            core.out.read(new ReadReady(read.context(), index, committed));
+        } else if (index == committed || read.awaitsCommit()) {
+            long announced = index == committed ? 0 : index;
+            core.out.send(
+                    new ReadIndexResponse(core.term(), core.id(), read.from(), read.context(), committed, announced));
+        } else {
+            held.add(new Held(read, index));
+        }
+    }
+
+    private void answerHeld() {
+        if (!held.isEmpty()) {
+            List<Held> all = List.copyOf(held);
+            held.clear();
+            all.forEach(each -> answer(each.read(), each.index()));
+        }
+    }
+
+    /** The leader steps down. Followers drop their own reads when they learn of it. */
+    void dropAll() {
+        open.forEach(each -> each.reads().forEach(this::drop));
+        waiting.forEach(this::drop);
+    }
+
+    private void drop(Read read) {
+        if (read.from() == core.id()) {
+            core.out.signal(new ReadDropped(read.context()));
+        }
+    }
+}
