@@ -57,7 +57,7 @@ final class LeaderReads {
 
     /**
      * Whether a request that {@code asker} sent in this term needs no round. The asker was in this term after its own
-     * clients had called, and this leader still is. That proves nothing for other reads, because the request may be old.
+     * clients had called, and this leader still is. The request confirms no other reads, because it may be old.
      */
     boolean isConfirmedBy(long asker) {
         return hasCommittedInTerm.getAsBoolean() && replication.isQuorumWith(asker);

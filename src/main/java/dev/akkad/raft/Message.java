@@ -92,8 +92,8 @@ public sealed interface Message {
     /**
      * A follower asks the leader for the index that a linearizable read must wait for.
      *
-     * @param awaitsCommit whether the sender heeds {@link ReadIndexResponse#announced}. If not, the leader responds only
-     *     when that index is committed.
+     * @param awaitsCommit whether the sender heeds {@link ReadIndexResponse#announced}. If not, the leader responds
+     *     only when that index is committed.
      */
     record ReadIndexRequest(
             long term,

@@ -1,7 +1,7 @@
 package dev.akkad.server;
 
 import dev.akkad.base.DaemonThreads;
-import dev.akkad.base.JsonText;
+import dev.akkad.base.JsonOutput;
 import dev.akkad.server.config.LabFlags;
 import dev.akkad.server.config.LogSettings;
 import dev.akkad.server.config.ServerSettings;
@@ -146,7 +146,7 @@ final class LocalProgram {
     private static void prepareWitness(Path directory) {
         Path witness = directory.resolve("witness").toAbsolutePath().normalize();
         createDirectory(witness);
-        write(directory, LocalOptions.WITNESS_FILE, "target: " + JsonText.PLAIN.quote(witness.toString()));
+        write(directory, LocalOptions.WITNESS_FILE, "target: " + JsonOutput.PLAIN.quote(witness.toString()));
     }
 
     private static LogSettings toFile(LogSettings log, Path directory) {

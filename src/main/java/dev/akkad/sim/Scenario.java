@@ -26,8 +26,8 @@ public enum Scenario {
     /** All members campaign at once, repeatedly. */
     SPLIT_VOTE("members=5 crash-all=20 crash=30 pause=20 link-mean-micros=10000"),
     /** An isolated leader is asked for keys that its successor has overwritten. */
-    STALE_READ(
-            "isolate-leader=40 one-way=20 pause=60 drift-permille=300 read-percent=60 client-timeout-millis=300 keys=2"),
+    STALE_READ("isolate-leader=40 one-way=20 pause=60 drift-permille=300 read-percent=60"
+            + " client-timeout-millis=300 keys=2"),
     /** Members crash with votes and acknowledgements in flight. */
     FORGETFUL_VOTER("crash=60 crash-before-journal=40 crash-all=10 disk-micros=5000"),
     /** A majority is cut from the rest, and the rest is asked to write. */

@@ -48,6 +48,16 @@ public final class HttpCall {
         return this;
     }
 
+    /**
+     * Like {@link #body}, for a request that must not take effect twice. The JDK repeats any other if its connection
+     * breaks. This one is neither repeated nor redirected, and a response with the status 401 loses its text.
+     */
+    public HttpCall bodyAtMostOnce(String contentType, String text) throws IOException {
+        connection.setFixedLengthStreamingMode(text.getBytes(UTF_8).length);
+        connection.setInstanceFollowRedirects(false);
+        return body(contentType, text);
+    }
+
     /** The first call of this or of the methods below sends the request. */
     public int status() throws IOException {
         return connection.getResponseCode();

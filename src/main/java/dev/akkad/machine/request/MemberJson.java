@@ -5,7 +5,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import dev.akkad.base.Bytes;
 import dev.akkad.base.Checks;
-import dev.akkad.base.JsonText;
+import dev.akkad.base.JsonOutput;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +15,7 @@ public final class MemberJson {
     private MemberJson() {}
 
     public static Bytes encode(MemberRecord member) {
-        return Bytes.utf8(JsonText.GO.write(json -> {
+        return Bytes.utf8(JsonOutput.GO.write(json -> {
             json.writeStartObject();
             json.writeFieldName("id");
             json.writeNumber(Long.toUnsignedString(member.id()));

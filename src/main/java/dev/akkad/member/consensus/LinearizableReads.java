@@ -51,8 +51,8 @@ final class LinearizableReads {
     }
 
     /**
-     * Takes the forwarded lease calls that need no round out of {@code reads}. They must bypass {@link ReadRounds}, where
-     * an answer would release the earlier rounds too, although the call may be older than those.
+     * Takes the forwarded lease calls that need no round out of {@code reads}. They must bypass {@link ReadRounds},
+     * where an answer would release the earlier rounds too, although the call may be older than those.
      */
     private void confirmByAskers(List<PendingRead> reads, Raft raft) {
         List<PendingRead> confirmed = new ArrayList<>();

@@ -1,7 +1,7 @@
 package dev.akkad.server.log;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.akkad.base.JsonText;
+import dev.akkad.base.JsonOutput;
 import dev.akkad.base.input.GoText;
 import java.io.IOException;
 import java.time.Duration;
@@ -44,7 +44,7 @@ public final class JsonLine {
 
     /** Returns the line without a line feed. */
     public String end() {
-        return JsonText.LOG.write(json -> {
+        return JsonOutput.LOG.write(json -> {
             json.writeStartObject();
             for (Field field : fields) {
                 json.writeFieldName(field.name());

@@ -2,7 +2,7 @@ package dev.akkad.sim.report;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.akkad.base.JsonText;
+import dev.akkad.base.JsonOutput;
 import java.io.ByteArrayOutputStream;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -54,7 +54,8 @@ public final class Picture {
         Map<String, String> modules = new TreeMap<>();
         addModule("picture.js", modules);
         String imports = modules.entrySet().stream()
-                .map(module -> JsonText.PLAIN.quote(module.getKey()) + ":" + JsonText.PLAIN.quote(module.getValue()))
+                .map(module ->
+                        JsonOutput.PLAIN.quote(module.getKey()) + ":" + JsonOutput.PLAIN.quote(module.getValue()))
                 .collect(Collectors.joining(",", "{\"imports\":{", "}}"));
         String style = dataUrl("css", read("page.css") + read("cluster.css") + read("player.css"));
         ByteArrayOutputStream events = new ByteArrayOutputStream();

@@ -1,6 +1,6 @@
 package dev.akkad.sim.report;
 
-import dev.akkad.base.JsonText;
+import dev.akkad.base.JsonOutput;
 import dev.akkad.sim.options.Options;
 import java.io.Closeable;
 import java.io.IOException;
@@ -49,7 +49,7 @@ public final class TraceFile implements Trace, Closeable {
     /** An assertion's message may hold half a surrogate pair, which no encoder takes. */
     private static String json(Object value) {
         return value instanceof String text
-                ? JsonText.LOG.quote(text)
+                ? JsonOutput.LOG.quote(text)
                 : value.toString().replace(" ", "");
     }
 

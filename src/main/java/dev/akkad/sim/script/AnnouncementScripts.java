@@ -84,7 +84,7 @@ public final class AnnouncementScripts {
         reads.forEach(stage::response);
     }
 
-    /** A revocation replaces an entry that the leader has looked at. It then leads again, before it has applied that. */
+    /** A revocation replaces an entry that the leader has looked at. It leads again before it has applied that. */
     public static void replaceWhatAKeepAliveHasSeen(Stage stage) {
         SimMember leader = stage.leader();
         List<SimMember> others = stage.followers();

@@ -4,7 +4,7 @@ import dev.akkad.machine.wire.pb.backuppb.Change;
 import dev.akkad.machine.wire.pb.backuppb.Header;
 import dev.akkad.machine.wire.pb.mvccpb.Event;
 import dev.akkad.store.level.Checksums;
-import dev.akkad.tools.backup.age.Recipients;
+import dev.akkad.tools.backup.encryption.Recipients;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;

@@ -5,7 +5,7 @@ import dev.akkad.machine.lineage.Lineage;
 import dev.akkad.machine.wire.ByteStrings;
 import dev.akkad.machine.wire.pb.backuppb.RecipientSet;
 import dev.akkad.machine.wire.pb.backuppb.Target;
-import dev.akkad.tools.backup.age.Recipients;
+import dev.akkad.tools.backup.encryption.Recipients;
 import dev.akkad.tools.backup.storage.ArchivedException;
 import dev.akkad.tools.backup.storage.Storage;
 import java.io.ByteArrayInputStream;

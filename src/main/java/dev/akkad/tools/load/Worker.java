@@ -23,7 +23,7 @@ public record Worker(ScheduledExecutorService thread, Lane lane, List<LoadClient
 
     /** @param total requests to count, or negative to count what ends before {@code toNanos} */
     public void begin(long fromNanos, long toNanos, long total) {
-        thread.execute(() -> {
+        execute(() -> {
             lane.begin(clients.size(), fromNanos, toNanos, total);
             clients.forEach(client -> lane.next(client, System.nanoTime()));
         });
@@ -34,6 +34,22 @@ public record Worker(ScheduledExecutorService thread, Lane lane, List<LoadClient
     }
 
     private void wake(long delayNanos, Pace.Task task) {
-        var unused = thread.schedule(() -> task.run(System.nanoTime()), delayNanos, TimeUnit.NANOSECONDS);
+        var unused =
+                thread.schedule(failingTheLane(() -> task.run(System.nanoTime())), delayNanos, TimeUnit.NANOSECONDS);
+    }
+
+    public void execute(Runnable task) {
+        thread.execute(failingTheLane(task));
+    }
+
+    /** The executor would keep a failure in a future that nobody reads, and the load would never end. */
+    private Runnable failingTheLane(Runnable task) {
+        return () -> {
+            try {
+                task.run();
+            } catch (RuntimeException | Error failure) {
+                lane.idle().completeExceptionally(failure);
+            }
+        };
     }
 }

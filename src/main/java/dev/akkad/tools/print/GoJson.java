@@ -6,7 +6,7 @@ import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
 import com.google.protobuf.Message;
-import dev.akkad.base.JsonText;
+import dev.akkad.base.JsonOutput;
 import dev.akkad.base.input.GoText;
 import java.io.IOException;
 import java.util.List;
@@ -33,11 +33,11 @@ public final class GoJson {
 
     /** @param hexIds whether cluster and member ids are written as hexadecimal strings */
     static String of(Message message, boolean hexIds) {
-        return JsonText.GO.write(json -> new GoJson(json, hexIds).message(message));
+        return JsonOutput.GO.write(json -> new GoJson(json, hexIds).message(message));
     }
 
     static String bytes(ByteString value) {
-        return JsonText.GO.write(json -> json.writeBinary(value.toByteArray()));
+        return JsonOutput.GO.write(json -> json.writeBinary(value.toByteArray()));
     }
 
     private void message(Message message) throws IOException {

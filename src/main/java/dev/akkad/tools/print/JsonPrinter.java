@@ -3,7 +3,7 @@ package dev.akkad.tools.print;
 import static java.util.stream.Collectors.joining;
 
 import com.google.protobuf.Message;
-import dev.akkad.base.JsonText;
+import dev.akkad.base.JsonOutput;
 import dev.akkad.machine.wire.pb.etcdserverpb.HashKVResponse;
 import dev.akkad.machine.wire.pb.etcdserverpb.LeaseGrantResponse;
 import dev.akkad.machine.wire.pb.etcdserverpb.LeaseKeepAliveResponse;
@@ -50,7 +50,7 @@ final class JsonPrinter extends Printer {
     @Override
     public void grant(LeaseGrantResponse response) {
         out.println("{" + flat(response.getHeader()) + "\"ID\":" + response.getID() + ",\"TTL\":" + response.getTTL()
-                + ",\"Error\":" + JsonText.GO.quote(response.getError()) + "}");
+                + ",\"Error\":" + JsonOutput.GO.quote(response.getError()) + "}");
     }
 
     @Override
@@ -79,10 +79,10 @@ final class JsonPrinter extends Printer {
     @Override
     public void health(List<Health> members) {
         out.println(members.stream()
-                .map(member -> "{\"endpoint\":" + JsonText.GO.quote(member.endpoint()) + ",\"health\":"
+                .map(member -> "{\"endpoint\":" + JsonOutput.GO.quote(member.endpoint()) + ",\"health\":"
                         + member.healthy()
-                        + ",\"took\":" + JsonText.GO.quote(member.took())
-                        + (member.error().isEmpty() ? "" : ",\"error\":" + JsonText.GO.quote(member.error())) + "}")
+                        + ",\"took\":" + JsonOutput.GO.quote(member.took())
+                        + (member.error().isEmpty() ? "" : ",\"error\":" + JsonOutput.GO.quote(member.error())) + "}")
                 .collect(joining(",", "[", "]")));
     }
 
@@ -101,7 +101,7 @@ final class JsonPrinter extends Printer {
                 members.isEmpty()
                         ? "null"
                         : members.stream()
-                                .map(member -> "{\"Endpoint\":" + JsonText.GO.quote(member.endpoint()) + ",\"" + name
+                                .map(member -> "{\"Endpoint\":" + JsonOutput.GO.quote(member.endpoint()) + ",\"" + name
                                         + "\":" + GoJson.of(member.answer()) + "}")
                                 .collect(joining(",", "[", "]")));
     }

@@ -5,7 +5,7 @@ import dev.akkad.server.flags.EtcdUrl;
 import dev.akkad.server.flags.FlagValues;
 import dev.akkad.store.directory.Ownership;
 import dev.akkad.store.level.Directories;
-import dev.akkad.tools.backup.age.Identities;
+import dev.akkad.tools.backup.encryption.Identities;
 import dev.akkad.tools.file.PrivateFile;
 import java.io.Closeable;
 import java.io.IOException;

@@ -14,7 +14,9 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.Scanner;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,7 +34,8 @@ final class HttpCallTest {
         SimpleServer.Pages echo = request -> {
             var unused = request.respond(status, "text/plain", new String(request.body(), UTF_8));
         };
-        try (SimpleServer server = new SimpleServer("test", new InetSocketAddress("127.0.0.1", 0), echo)) {
+        try (SimpleServer server =
+                new SimpleServer("test", new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), echo)) {
             HttpCall call = new HttpCall("POST", url(server.address().getPort()), Duration.ofMinutes(1))
                     .body("text/plain", text);
 
@@ -50,6 +53,31 @@ final class HttpCallTest {
 
             assertThatThrownBy(call::text).isInstanceOf(SocketTimeoutException.class);
             silent.join().close();
+        }
+    }
+
+    @Test
+    void aRequestThatMustNotTakeEffectTwiceIsNotRepeated() throws IOException {
+        AtomicInteger requests = new AtomicInteger();
+        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            Thread.ofVirtual().start(() -> closeEachConnectionAfterItsBody(server, requests));
+            HttpCall call = new HttpCall("POST", url(server.getLocalPort()), Duration.ofMinutes(1))
+                    .bodyAtMostOnce("text/plain", "!");
+
+            assertThatThrownBy(call::text).isInstanceOf(IOException.class);
+        }
+        assertThat(requests).hasValue(1);
+    }
+
+    private static void closeEachConnectionAfterItsBody(ServerSocket server, AtomicInteger requests) {
+        while (!server.isClosed()) {
+            try (Socket client = server.accept()) {
+                if (new Scanner(client.getInputStream(), UTF_8).findWithinHorizon("!", 0) != null) {
+                    requests.incrementAndGet();
+                }
+            } catch (IOException closed) {
+                return;
+            }
         }
     }
 

@@ -6,7 +6,7 @@ import static dev.akkad.it.helm.Operator.step;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Group;
-import dev.akkad.tools.backup.age.Identities;
+import dev.akkad.tools.backup.encryption.Identities;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

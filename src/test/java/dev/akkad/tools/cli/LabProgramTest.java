@@ -99,7 +99,8 @@ final class LabProgramTest {
         SimpleServer.Pages refusing = request -> {
             var unused = request.respond(400, "application/json", "{\"error\":\"not now\"}");
         };
-        try (SimpleServer lab = new SimpleServer("test", new InetSocketAddress("127.0.0.1", 0), refusing)) {
+        try (SimpleServer lab =
+                new SimpleServer("test", new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), refusing)) {
             String endpoint = "127.0.0.1:" + lab.address().getPort();
 
             assertThat(run("heal", "--endpoint", endpoint)).isEqualTo(LabProgram.FAILED);

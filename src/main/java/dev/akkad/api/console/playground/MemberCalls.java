@@ -51,7 +51,10 @@ final class MemberCalls {
             if (!token.isEmpty()) {
                 call.header("Authorization", token);
             }
-            return result(call.body("application/json", JSON.valueToTree(fields).toString()), url);
+            return result(
+                    call.bodyAtMostOnce(
+                            "application/json", JSON.valueToTree(fields).toString()),
+                    url);
         } catch (SocketTimeoutException e) {
             throw new Refusal(
                     Exchange.UNAVAILABLE, member.name() + " did not answer within " + CALL_TIMEOUT.toSeconds() + " s");

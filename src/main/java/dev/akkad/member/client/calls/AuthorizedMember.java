@@ -97,7 +97,7 @@ final class AuthorizedMember implements MemberAccess {
         guarded(
                 (machine, principal) -> machine.keepAliveRefusal(principal, leaseId),
                 reply,
-                principal -> node.leaseCalls.keepAlive(principal, leaseId, reply));
+                principal -> node.leaseRequests.keepAlive(principal, leaseId, reply));
     }
 
     @Override
@@ -106,7 +106,7 @@ final class AuthorizedMember implements MemberAccess {
                 Privilege.AUTHENTICATED,
                 reply,
                 principal ->
-                        node.leaseCalls.timeToLive(principal, leaseId, keys, authorizingResponse(principal, reply)));
+                        node.leaseRequests.timeToLive(principal, leaseId, keys, authorizingResponse(principal, reply)));
     }
 
     @Override

@@ -149,7 +149,7 @@ public final class Inspection implements Diagnosis {
 
     /** A page of the leader's leases, soonest to expire first: {@code Response.LeaseLeases}. For root's eyes only. */
     public void leasesByExpiry(long skip, int limit, Reply<Outcome> reply) {
-        node.leaseCalls.listByExpiry(skip, limit, reply);
+        node.leaseRequests.listByExpiry(skip, limit, reply);
     }
 
     /** Has every watch stream describe itself, each on its own thread. For root's eyes only. */

@@ -72,7 +72,7 @@ public final class MemberNode implements Member {
     public final ReportExchange exchange;
     public final Admission admission;
     public final OpenSnapshots snapshots;
-    final LeaseCalls leaseCalls;
+    final LeaseRequests leaseRequests;
     private final MemberContext member;
     private final MemberEnvironment env;
     private final RaftState raftState;
@@ -102,7 +102,7 @@ public final class MemberNode implements Member {
                 () -> StatusReport.condition(member, startup()),
                 () -> Autopilot.isNeeded(env.settings()) && briefStatus().restricted(),
                 this::linearize);
-        this.leaseCalls = new LeaseCalls(member);
+        this.leaseRequests = new LeaseRequests(member);
         this.membership = new MembershipCalls(member);
         this.admission = new Admission(member, () -> tellRaft(RaftCommand.Drain.INSTANCE));
         this.admissions = new Admissions(member.forAutopilot(this));
@@ -411,7 +411,7 @@ public final class MemberNode implements Member {
 
     @Override
     public void leases(Reply<Outcome> reply) {
-        leaseCalls.list(reply);
+        leaseRequests.list(reply);
     }
 
     @Override

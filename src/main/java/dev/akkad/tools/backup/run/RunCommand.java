@@ -2,8 +2,8 @@ package dev.akkad.tools.backup.run;
 
 import dev.akkad.base.input.TypedPaths;
 import dev.akkad.tools.backup.Repository;
-import dev.akkad.tools.backup.age.Identities;
-import dev.akkad.tools.backup.age.Recipients;
+import dev.akkad.tools.backup.encryption.Identities;
+import dev.akkad.tools.backup.encryption.Recipients;
 import dev.akkad.tools.backup.storage.BackupFile;
 import dev.akkad.tools.backup.storage.Storage;
 import dev.akkad.tools.backup.storage.Targets;

@@ -57,7 +57,7 @@ final class LabClient {
         try {
             HttpCall call = new HttpCall(method, url(path), LIMIT);
             if (!method.equals("GET")) {
-                call.body(isJson ? "application/json" : "text/plain", body);
+                call.bodyAtMostOnce(isJson ? "application/json" : "text/plain", body);
             }
             status = call.status();
             text = call.text();

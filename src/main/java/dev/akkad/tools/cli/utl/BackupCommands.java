@@ -14,7 +14,7 @@ import dev.akkad.tools.backup.Retention;
 import dev.akkad.tools.backup.Spans;
 import dev.akkad.tools.backup.TargetRecord;
 import dev.akkad.tools.backup.Verification;
-import dev.akkad.tools.backup.age.Identities;
+import dev.akkad.tools.backup.encryption.Identities;
 import dev.akkad.tools.backup.storage.ReadOnlyStorage;
 import dev.akkad.tools.backup.storage.Storage;
 import dev.akkad.tools.backup.storage.Targets;

@@ -1,7 +1,7 @@
 package dev.akkad.tools.cli.utl;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.base.JsonText;
+import dev.akkad.base.JsonOutput;
 import dev.akkad.base.input.GoText;
 import dev.akkad.machine.wire.EntryCodec;
 import dev.akkad.machine.wire.RequestText;
@@ -140,8 +140,8 @@ final class LogDump {
         try {
             EntryCodec.Decoded decoded = EntryCodec.decode(data);
             String user = decoded.principal().user();
-            return "\"request\":" + JsonText.PLAIN.quote(RequestText.of(decoded.requestId(), decoded.request()))
-                    + (user.isEmpty() ? "" : ",\"user\":" + JsonText.PLAIN.quote(user));
+            return "\"request\":" + JsonOutput.PLAIN.quote(RequestText.of(decoded.requestId(), decoded.request()))
+                    + (user.isEmpty() ? "" : ",\"user\":" + JsonOutput.PLAIN.quote(user));
         } catch (IllegalArgumentException e) {
             return "\"bytes\":\"" + HexFormat.of().formatHex(data.unsafeArray()) + "\"";
         }

@@ -1,6 +1,6 @@
 package dev.akkad.tools.cli.utl;
 
-import dev.akkad.base.JsonText;
+import dev.akkad.base.JsonOutput;
 import dev.akkad.base.input.GoText;
 import dev.akkad.member.health.verdict.Words;
 import dev.akkad.tools.backup.Points;
@@ -55,7 +55,7 @@ record RehearsalReport(
                 age(lastSeen, now).toSeconds(),
                 restoring.toMillis() / 1000.0,
                 opening.toMillis() / 1000.0,
-                loss.map(JsonText.PLAIN::quote).orElse("null"),
+                loss.map(JsonOutput.PLAIN::quote).orElse("null"),
                 array(checked()),
                 array(notChecked()));
     }
@@ -95,6 +95,6 @@ record RehearsalReport(
     }
 
     private static String array(List<String> texts) {
-        return texts.stream().map(JsonText.PLAIN::quote).collect(Collectors.joining(",", "[", "]"));
+        return texts.stream().map(JsonOutput.PLAIN::quote).collect(Collectors.joining(",", "[", "]"));
     }
 }

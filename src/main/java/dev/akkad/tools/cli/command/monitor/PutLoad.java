@@ -142,7 +142,7 @@ final class PutLoad {
         /** The clock is read on the event loop, because the worker may be waiting for another client's connection. */
         private void ended(long startNanos, @Nullable RpcException failure) {
             long endNanos = System.nanoTime();
-            worker.thread().execute(() -> {
+            worker.execute(() -> {
                 if (failure == null) {
                     lane.succeeded(startNanos, endNanos);
                 } else {

@@ -10,10 +10,10 @@ import dev.akkad.member.runtime.protocol.LeaseCommand;
 import java.util.function.LongFunction;
 
 /** Hands to {@code LeaseManager} the calls that need a lease's deadline, which the state machine does not know. */
-final class LeaseCalls {
+final class LeaseRequests {
     private final MemberContext member;
 
-    LeaseCalls(MemberContext member) {
+    LeaseRequests(MemberContext member) {
         this.member = member;
     }
 

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Writes JSON with Jackson's generator. Stored records, the output and the log each escape as they do in etcd. */
-public enum JsonText {
+public enum JsonOutput {
     /** Escapes only what JSON requires. */
     PLAIN(""),
 
@@ -34,7 +34,7 @@ public enum JsonText {
     @SuppressWarnings("ImmutableEnumChecker") // Nothing configures it again.
     private final JsonFactory factory;
 
-    JsonText(String escapedByNumber) {
+    JsonOutput(String escapedByNumber) {
         factory = new JsonFactoryBuilder()
                 .disable(JsonWriteFeature.WRITE_HEX_UPPER_CASE)
                 .characterEscapes(new Escapes(escapedByNumber))

@@ -1,4 +1,4 @@
-package dev.akkad.tools.backup.age;
+package dev.akkad.tools.backup.encryption;
 
 import com.exceptionfactory.jagged.RecipientStanzaWriter;
 import com.exceptionfactory.jagged.framework.stream.StandardEncryptingChannelFactory;

@@ -3,6 +3,6 @@
  * which encrypts, and {@code Identities}, which decrypts.
  */
 @NullMarked
-package dev.akkad.tools.backup.age;
+package dev.akkad.tools.backup.encryption;
 
 import org.jspecify.annotations.NullMarked;

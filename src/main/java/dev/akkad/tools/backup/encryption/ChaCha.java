@@ -1,4 +1,4 @@
-package dev.akkad.tools.backup.age;
+package dev.akkad.tools.backup.encryption;
 
 import java.security.GeneralSecurityException;
 import java.security.Provider;

@@ -6,7 +6,7 @@ import java.util.Objects;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-final class JsonTextTest {
+final class JsonOutputTest {
     @ParameterizedTest
     @CsvSource({
         // the code point, then how PLAIN, GO and LOG write it; nothing = unchanged
@@ -24,8 +24,8 @@ final class JsonTextTest {
     void eachFormEscapesItsOwnCharacters(int codePoint, String plain, String go, String log) {
         String text = Character.toString(codePoint);
 
-        assertThat(JsonText.PLAIN.quote(text)).isEqualTo('"' + Objects.toString(plain, text) + '"');
-        assertThat(JsonText.GO.quote(text)).isEqualTo('"' + Objects.toString(go, text) + '"');
-        assertThat(JsonText.LOG.quote(text)).isEqualTo('"' + Objects.toString(log, text) + '"');
+        assertThat(JsonOutput.PLAIN.quote(text)).isEqualTo('"' + Objects.toString(plain, text) + '"');
+        assertThat(JsonOutput.GO.quote(text)).isEqualTo('"' + Objects.toString(go, text) + '"');
+        assertThat(JsonOutput.LOG.quote(text)).isEqualTo('"' + Objects.toString(log, text) + '"');
     }
 }

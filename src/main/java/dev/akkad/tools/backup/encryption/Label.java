@@ -1,4 +1,4 @@
-package dev.akkad.tools.backup.age;
+package dev.akkad.tools.backup.encryption;
 
 import com.exceptionfactory.jagged.RecipientStanza;
 import dev.akkad.base.Bytes;

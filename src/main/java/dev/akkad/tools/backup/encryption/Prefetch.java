@@ -1,4 +1,4 @@
-package dev.akkad.tools.backup.age;
+package dev.akkad.tools.backup.encryption;
 
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
