@@ -92,7 +92,16 @@ public final class Distances {
 
     /** Whether {@code peer} would commit in at most half of this member's time. Equal distances thus move no leader. */
     public synchronized boolean isMuchNearerToMajority(long peer) {
+        return isMuchNearer(peer, majorityNanos);
+    }
+
+    /** Whether {@code other}, as the leader, would find that of {@code peer}. */
+    synchronized boolean isMuchNearerToMajority(long peer, long other) {
+        return isMuchNearer(peer, peersMajorityNanos.getOrDefault(other, 0L));
+    }
+
+    private boolean isMuchNearer(long peer, long thanNanos) {
         long theirs = peersMajorityNanos.getOrDefault(peer, 0L);
-        return theirs > 0 && 2 * theirs <= majorityNanos && majorityNanos - theirs >= GAIN_NANOS_MIN;
+        return theirs > 0 && 2 * theirs <= thanNanos && thanNanos - theirs >= GAIN_NANOS_MIN;
     }
 }

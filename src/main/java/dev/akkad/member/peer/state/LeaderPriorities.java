@@ -91,15 +91,12 @@ public final class LeaderPriorities {
         long needed = Math.max(1, commits.size() > LAG_CHECKS ? commits.removeFirst() : commits.getFirst());
         List<Long> inSync =
                 voters.stream().filter(id -> of(id).appliedIndex() >= needed).toList();
-        List<Long> nearer = inSync.stream()
-                .filter(id -> of(id).priority() == priority && distances.isMuchNearerToMajority(id))
-                .toList();
         if (term != ledTerm) {
             forgetVoters();
         }
         ledTerm = term;
         keepSince(inSyncSinceMillis, inSync, nowMillis);
-        keepSince(nearerSinceMillis, nearer, nowMillis);
+        keepSince(nearerSinceMillis, nearest(inSync), nowMillis);
         return inSyncSinceMillis.entrySet().stream()
                 .filter(voter -> rank(voter.getKey()) > priority)
                 .max(Comparator.<Map.Entry<Long, Long>>comparingInt(voter -> rank(voter.getKey()))
@@ -108,6 +105,16 @@ public final class LeaderPriorities {
                 .or(() -> nearerSinceMillis.entrySet().stream()
                         .min(Map.Entry.comparingByValue())
                         .map(best -> preferred(best, Reason.NEARER_TO_MAJORITY, nowMillis)));
+    }
+
+    /** The voters that are much nearer to a majority, except those that would hand over again for the same reason. */
+    private List<Long> nearest(List<Long> inSync) {
+        List<Long> nearer = inSync.stream()
+                .filter(id -> of(id).priority() == priority && distances.isMuchNearerToMajority(id))
+                .toList();
+        return nearer.stream()
+                .filter(id -> nearer.stream().noneMatch(rival -> distances.isMuchNearerToMajority(rival, id)))
+                .toList();
     }
 
     private static void keepSince(Map<Long, Long> sinceMillis, List<Long> voters, long nowMillis) {

@@ -41,6 +41,18 @@ final class LeaderPrioritiesTest {
     }
 
     @Test
+    void aFarLeaderSkipsAVoterThatWouldHandOverAgain() {
+        assertThat(checkAtDistances(80, 20, 2).map(Preferred::memberId)).contains(2L);
+    }
+
+    @Test
+    void aMoveToTheSecondNearestStandsForTenMinutes() {
+        assertThat(checkAtDistances(80, 20, 2)).isPresent();
+        leader.transferBegins(1, 1000 * second);
+        assertThat(checkAtDistances(80, 20, 2).map(Preferred::delay)).contains(Duration.ofMinutes(10));
+    }
+
+    @Test
     void lagRestartsTheWait() {
         for (int i = 0; i < 50; i++) {
             assertThat(check(0, 1L)).isPresent();
@@ -81,6 +93,19 @@ final class LeaderPrioritiesTest {
         leader = new LeaderPriorities(0, distances);
         leader.told(9, announced, 1000 * second);
         return waited / 60;
+    }
+
+    /** The milliseconds to a majority from the leader, and from the voters 1 and 2, which have its priority. */
+    private Optional<Preferred> checkAtDistances(long ownMillis, long firstMillis, long secondMillis) {
+        for (int i = 0; i < 5; i++) {
+            distances.measured(1, Duration.ofMillis(ownMillis).toNanos());
+        }
+        distances.findMajority(List.of(1L), 1);
+        distances.told(1, 1000 * firstMillis);
+        distances.told(2, 1000 * secondMillis);
+        List<Long> voters = List.of(1L, 2L);
+        voters.forEach(voter -> leader.told(voter, new Candidacy(0, second, 0, 0, 0), 1000 * second));
+        return leader.check(1000 * second, 1, second, voters);
     }
 
     /** Each voter's id is its priority. */
