@@ -18,6 +18,8 @@ const workloadNames = "put, range, srange (serializable), list (all keys), mixed
 	"watch (put, then await the events), fill (put every key once), gateway (put as JSON over HTTP), " +
 	"count (all keys, once), first (the first --keys keys, once), hashkv, snapshot, defragment (each once), " +
 	"grant (a lease), streams (open --total watch streams), members (puts, gets and events at each connection, at --rate), " +
+	"distance (puts, gets, locks, keep-alives and events at each connection, at --rate or one at a time), " +
+	"config-maps (creates and gets at an API server, at --rate), " +
 	"crowd (--clients return to the first endpoint, which the caller restarts), " +
 	"fan-out (--total puts to --watchers of all keys) or kubernetes (pods and secrets, at an API server)"
 
@@ -35,18 +37,20 @@ var workloads = map[string]operation{
 
 // Scripts are the workloads that are no loop of one operation. Each prepares itself, and returns what is measured.
 var scripts = map[string]func(*load, context.Context) (window func() error, err error){
-	"fill":       func(l *load, _ context.Context) (func() error, error) { return l.putEveryKey, nil },
-	"fan-out":    (*load).prepareFanOut,
-	"kubernetes": (*load).prepareKubernetes,
-	"members":    (*load).prepareMembers,
-	"crowd":      (*load).prepareCrowd,
-	"bystander":  once((*load).standBy),
-	"streams":    once((*load).openStreams),
-	"count":      once((*load).countAll),
-	"first":      once((*load).listFirst),
-	"hashkv":     once((*load).hashKV),
-	"snapshot":   once((*load).snapshot),
-	"defragment": once((*load).defragmentWhole),
+	"fill":        func(l *load, _ context.Context) (func() error, error) { return l.putEveryKey, nil },
+	"fan-out":     (*load).prepareFanOut,
+	"kubernetes":  (*load).prepareKubernetes,
+	"members":     (*load).prepareMembers,
+	"distance":    (*load).prepareDistance,
+	"config-maps": (*load).prepareConfigMaps,
+	"crowd":       (*load).prepareCrowd,
+	"bystander":   once((*load).standBy),
+	"streams":     once((*load).openStreams),
+	"count":       once((*load).countAll),
+	"first":       once((*load).listFirst),
+	"hashkv":      once((*load).hashKV),
+	"snapshot":    once((*load).snapshot),
+	"defragment":  once((*load).defragmentWhole),
 }
 
 // A letter of the prefix and ten digits.

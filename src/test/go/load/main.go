@@ -110,7 +110,7 @@ func parse(arguments []string, help io.Writer) (options, error) {
 	flags.StringVar(&o.tls.CertFile, "cert", "", "TLS: the client's certificate")
 	flags.StringVar(&o.tls.KeyFile, "key", "", "TLS: the client's key")
 	flags.BoolVar(&o.resume, "resume", false, "for kubernetes: an earlier run has left its objects")
-	flags.StringVar(&o.tokenFile, "token-file", "", "for kubernetes: a file with the bearer token")
+	flags.StringVar(&o.tokenFile, "token-file", "", "for an API server: a file with the bearer token")
 	if err := flags.Parse(arguments); err != nil {
 		if errors.Is(err, flag.ErrHelp) {
 			flags.SetOutput(help)
@@ -138,14 +138,14 @@ func (o options) check() error {
 	if (o.workload == "fan-out" || o.workload == "streams") && o.total == 0 {
 		return errors.New(o.workload + " needs --total")
 	}
-	if o.workload == "members" && o.rate == 0 {
-		return errors.New("members needs --rate")
+	if (o.workload == "members" || o.workload == "config-maps") && o.rate == 0 {
+		return errors.New(o.workload + " needs --rate")
 	}
 	if (o.workload == "crowd" || o.workload == "bystander") && (len(o.endpoints) != 2 || o.connections != 2 || !o.usesTLS()) {
 		return errors.New("crowd needs two endpoints, --connections 2 and root's certificate")
 	}
-	if o.workload == "kubernetes" && (o.fill || o.compactEvery > 0 || o.during != "") {
-		return errors.New("kubernetes does not reach the store: --fill, --compact-every and --during are not for it")
+	if o.callsAPIServer() && (o.fill || o.compactEvery > 0 || o.during != "") {
+		return errors.New(o.workload + " does not reach the store: --fill, --compact-every and --during are not for it")
 	}
 	valueSizeMin := 0
 	if o.workload == "watch" {
@@ -173,6 +173,10 @@ func (o options) check() error {
 		}
 	}
 	return nil
+}
+
+func (o options) callsAPIServer() bool {
+	return o.workload == "kubernetes" || o.workload == "config-maps"
 }
 
 func (o options) usesTLS() bool {

@@ -39,18 +39,20 @@ func (l *load) arrive(running context.Context, rate float64, kind *tally, call f
 	var calls sync.WaitGroup
 	for due := time.Now(); running.Err() == nil; time.Sleep(time.Until(due)) {
 		due = due.Add(time.Duration(rand.ExpFloat64() / rate * float64(time.Second)))
-		calls.Go(func() {
-			ctx, cancel := context.WithTimeout(context.Background(), l.timeout)
-			defer cancel()
-			begin := time.Now()
-			if err := call(ctx); err != nil {
-				kind.failed(err)
-			} else {
-				kind.succeeded(time.Since(begin))
-			}
-		})
+		calls.Go(func() { l.timeCall(kind, call) })
 	}
 	calls.Wait()
+}
+
+func (l *load) timeCall(kind *tally, call func(context.Context) error) {
+	ctx, cancel := context.WithTimeout(context.Background(), l.timeout)
+	defer cancel()
+	begin := time.Now()
+	if err := call(ctx); err != nil {
+		kind.failed(err)
+	} else {
+		kind.succeeded(time.Since(begin))
+	}
 }
 
 // prepareMembers times puts, gets and watch events at each connection's member, all at the same time.
@@ -65,7 +67,7 @@ func (l *load) prepareMembers(background context.Context) (window func() error, 
 		all.Go(func() { timeEvents(running, watch, begin, events) })
 		all.Go(func() {
 			l.arrive(running, rate, puts, func(ctx context.Context) error {
-				_, err := conn.Put(ctx, l.keyAt(rand.IntN(l.keys)), fmt.Sprintf("%016x%s", int64(time.Since(begin)), l.newValue()))
+				_, err := conn.Put(ctx, l.keyAt(rand.IntN(l.keys)), l.stampedValue(begin))
 				return err
 			})
 		})
@@ -76,6 +78,11 @@ func (l *load) prepareMembers(background context.Context) (window func() error, 
 			})
 		})
 	}
+	return l.timeWindow(kinds, stop, &all), nil
+}
+
+// timeWindow waits for the warm-up of calls that are running, and returns the window that measures and ends them.
+func (l *load) timeWindow(kinds timings, stop func(), all *sync.WaitGroup) func() error {
 	time.Sleep(l.warmup)
 	return func() error {
 		kinds.open()
@@ -89,7 +96,12 @@ func (l *load) prepareMembers(background context.Context) (window func() error, 
 			}
 		}
 		return nil
-	}, nil
+	}
+}
+
+// stampedValue begins with the time of its put, for timeEvents.
+func (l *load) stampedValue(begin time.Time) string {
+	return fmt.Sprintf("%016x%s", int64(time.Since(begin)), l.newValue())
 }
 
 func timeEvents(running context.Context, watch clientv3.WatchChan, begin time.Time, events *tally) {

@@ -49,7 +49,7 @@ func run(o options, out *json.Encoder) error {
 }
 
 func (l *load) prepare(background context.Context) error {
-	if l.workload == "kubernetes" {
+	if l.callsAPIServer() {
 		return l.connectWeb(l.endpoints[0])
 	}
 	for i := range l.connections {

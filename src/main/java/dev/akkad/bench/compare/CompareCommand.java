@@ -49,7 +49,7 @@ public final class CompareCommand {
                             "rounds",
                             5,
                             "measurements of each row and server; of reopen, starts, and 3 unless given;"
-                                    + " of backup 3, of audit and flood 7"),
+                                    + " of backup 3, of audit and flood 7, of distance 1"),
                     Flag.fraction(
                             "seconds",
                             "10",
@@ -63,7 +63,7 @@ public final class CompareCommand {
                             "puts with 100 in flight after each start, for both servers; the"
                                     + " row's own load follows for a"
                                     + " third of that time. In the overview, all loads of the warm rows,"
-                                    + " and 30 unless given"),
+                                    + " and 30 unless given; in distance, its own calls, and 60 unless given"),
                     Flag.text("servers", "etcd,akkad", "servers to run, in this order"),
                     Flag.text(
                             "etcd",
@@ -112,7 +112,7 @@ public final class CompareCommand {
                             "rate",
                             "20",
                             "puts a second of steady; of fixed-rate, 5000 unless given; of backup 2000;"
-                                    + " calls a second of the steady client of flood, 500"),
+                                    + " calls a second of the steady client of flood, 500; of distance 200"),
                     Flag.fraction("apiserver-rate", "200", "operations a second of apiserver"),
                     Flag.integer("objects", MixLoad.OBJECTS, "objects of apiserver"),
                     Flag.fraction(

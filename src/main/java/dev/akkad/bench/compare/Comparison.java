@@ -85,7 +85,7 @@ final class Comparison {
         if (rows.hasAny("follow", "follow-into-etcd", "follow-delete")) {
             locations.etcd();
         }
-        if (rows.hasAny("kubernetes", "kubernetes-old")) {
+        if (rows.hasAny("kubernetes", "kubernetes-old", "distance")) {
             locations.kubernetes();
         }
     }

@@ -79,7 +79,10 @@ final class FlagRules {
 
     private void refuseIgnored() {
         boolean numbered = rows.has(NUMBERED);
-        allow("kubernetes", rows.hasAny("kubernetes", "kubernetes-old"), "the rows kubernetes and kubernetes-old");
+        allow(
+                "kubernetes",
+                rows.hasAny("kubernetes", "kubernetes-old", "distance"),
+                "the rows kubernetes, kubernetes-old and distance");
         allow("crowd", rows.hasAny("crowd", "sessions"), "the rows crowd and sessions");
         allow("baseline", rows.hasAny("audit"), "the row audit");
         allow("until-snapshot", rows.hasAny("backup"), "the row backup");

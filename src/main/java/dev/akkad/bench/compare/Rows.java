@@ -12,6 +12,7 @@ import dev.akkad.bench.compare.rows.AuditRow;
 import dev.akkad.bench.compare.rows.BackupRow;
 import dev.akkad.bench.compare.rows.ClientRows;
 import dev.akkad.bench.compare.rows.CrowdRows;
+import dev.akkad.bench.compare.rows.DistanceRow;
 import dev.akkad.bench.compare.rows.FloodRow;
 import dev.akkad.bench.compare.rows.FollowRows;
 import dev.akkad.bench.compare.rows.IncidentRows;
@@ -63,7 +64,8 @@ record Rows(List<Row> list) {
                     feature("pair-puts", PairRows::puts, "rounds seconds warmup-seconds compact-seconds keys"),
                     feature("pair-incidents", PairRows::incidents, "rounds warmup-seconds"),
                     feature("pair-slow-witness", PairRows::slowWitness, "rounds warmup-seconds"),
-                    feature("slow-disks", SlowDiskRow::run, "servers rounds seconds warmup-seconds rate keys"))
+                    feature("slow-disks", SlowDiskRow::run, "servers rounds seconds warmup-seconds rate keys"),
+                    feature("distance", DistanceRow::run, "servers rounds seconds warmup-seconds rate"))
             .flatMap(List::stream)
             .toList());
 

@@ -149,6 +149,23 @@ final class BenchFeatureRowsIT {
     }
 
     @Test
+    void distanceDelaysBothServers() {
+        String out = succeeds(
+                "--rows=distance --seconds=1 --warmup-seconds=0.5", "--kubernetes=" + Judges.kubernetes());
+
+        String atLeastTwenty = "([2-9][0-9]|[0-9]{3})[0-9.]*";
+        for (String figure : List.of(
+                "20 ms: measured round trip, ms",
+                "20 ms, alone: put at the leader, median, ms",
+                "20 ms, 200 calls/s: lock at a follower, median, ms",
+                "20 ms, kube-apiserver: create at a follower, median, ms")) {
+            assertThat(out).containsPattern(line("`distance`", figure, atLeastTwenty, atLeastTwenty));
+        }
+        assertThat(out)
+                .containsPattern(line("`distance`", "2 ms, alone: event at a follower, median, ms", POSITIVE, POSITIVE));
+    }
+
+    @Test
     void aWrongHashFailsItsRowButNotTheNext(@TempDir Path programs) throws IOException {
         Files.createSymbolicLink(programs.resolve("akkad"), AKKAD);
         Path wrong = Files.writeString(programs.resolve("akkadutl"), """

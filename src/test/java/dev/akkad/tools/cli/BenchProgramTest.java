@@ -66,7 +66,8 @@ class BenchProgramTest {
                 "compare --rows flood,put1 | --rows: put1 (expected beside storage rows: one of storage (sustained,"
                         + " fixed-rate, reopen), large (large-catch-up, large-speed, large-defrag, large-start),"
                         + " backup, restore, follow, follow-into-etcd, follow-delete, audit, flood, crowd, sessions,"
-                        + " killed-leader, incidents, pair-puts, pair-incidents, pair-slow-witness, slow-disks)",
+                        + " killed-leader, incidents, pair-puts, pair-incidents, pair-slow-witness, slow-disks,"
+                        + " distance)",
                 "compare --rows backup --members 1 | --members is only for other rows than backup",
                 "compare --rows restore,follow --rate 2 | --rate is only for other rows than restore, follow",
                 "compare --rows follow --servers etcd | --servers is only for other rows than follow",
@@ -75,9 +76,9 @@ class BenchProgramTest {
                 "compare --rows flood --baseline akkad | --baseline is only for the row audit",
                 "compare --rows put1 --until-snapshot | --until-snapshot is only for the row backup",
                 "compare --rows gateway --kubernetes k | --kubernetes is only for the rows"
-                        + " kubernetes and kubernetes-old",
+                        + " kubernetes, kubernetes-old and distance",
                 "compare --rows overview --kubernetes k | --kubernetes is only for the rows"
-                        + " kubernetes and kubernetes-old",
+                        + " kubernetes, kubernetes-old and distance",
                 "compare --rows gateway --rate 5 | --rate is only for other rows than kubernetes, kubernetes-old,"
                         + " fan-out, gateway, burst, million, ten-million",
                 "compare --chart no/such.svg | --chart: no/such.svg (expected: a file that can be written)",

@@ -12,7 +12,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -33,6 +35,7 @@ public final class Cluster {
     private final Path directory;
     private final List<Integer> clientPorts;
     private final List<Integer> peerPorts;
+    private final Map<Integer, Integer> proxyPortsByPeerPort = new HashMap<>();
     private final List<Process> processes = new ArrayList<>();
     private final @Nullable Certificate certificate;
     private boolean seeded;
@@ -76,15 +79,28 @@ public final class Cluster {
     public static Cluster start(
             Product product, int members, Path directory, @Nullable Certificate certificate, @Nullable Seed seed)
             throws IOException, InterruptedException {
-        Cluster cluster = new Cluster(product, members, Cleanup.createDirectories(directory), certificate);
+        return new Cluster(product, members, Cleanup.createDirectories(directory), certificate).startFirst(seed);
+    }
+
+    /** The members reach each other through the proxy, and clients reach them directly. */
+    public static Cluster startBehind(DelayProxy proxy, Product product, int members, Path directory)
+            throws IOException, InterruptedException {
+        Cluster cluster = new Cluster(product, members, Cleanup.createDirectories(directory), null);
+        for (int port : cluster.peerPorts) {
+            cluster.proxyPortsByPeerPort.put(port, proxy.add(port));
+        }
+        return cluster.startFirst(null);
+    }
+
+    private Cluster startFirst(@Nullable Seed seed) throws IOException, InterruptedException {
         try {
             if (seed != null) {
-                cluster.plant(seed);
+                plant(seed);
             }
-            cluster.startAll();
-            return cluster;
+            startAll();
+            return this;
         } catch (IOException | InterruptedException e) {
-            cluster.remove();
+            remove();
             throw e;
         }
     }
@@ -214,11 +230,16 @@ public final class Cluster {
         return List.of(
                 "--name=m" + member,
                 "--data-dir=" + dataDirectory(member),
-                "--initial-advertise-peer-urls=" + url(peerPorts.get(member)),
+                "--initial-advertise-peer-urls=" + advertisedPeerUrl(member),
                 "--initial-cluster="
                         + IntStream.range(0, peerPorts.size())
-                                .mapToObj(i -> "m" + i + "=" + url(peerPorts.get(i)))
+                                .mapToObj(i -> "m" + i + "=" + advertisedPeerUrl(i))
                                 .collect(Collectors.joining(",")));
+    }
+
+    private String advertisedPeerUrl(int member) {
+        int port = peerPorts.get(member);
+        return url(proxyPortsByPeerPort.getOrDefault(port, port));
     }
 
     private String url(int port) {
