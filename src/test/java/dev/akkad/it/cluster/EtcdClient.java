@@ -10,6 +10,7 @@ import io.etcd.jetcd.api.HashKVResponse;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.MaintenanceGrpc;
+import io.etcd.jetcd.api.MoveLeaderRequest;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.RangeResponse;
@@ -121,6 +122,18 @@ public final class EtcdClient implements Endpoint, AutoCloseable {
                     .withDeadlineAfter(2, TimeUnit.SECONDS)
                     .status(StatusRequest.getDefaultInstance());
             return status.getLeader() == status.getHeader().getMemberId();
+        } catch (StatusRuntimeException e) {
+            return false;
+        }
+    }
+
+    /** Asks this member to hand its leadership over. Returns whether that has succeeded. */
+    public boolean moveLeader(long heirId) {
+        try {
+            MaintenanceGrpc.newBlockingStub(channel)
+                    .withDeadlineAfter(20, TimeUnit.SECONDS)
+                    .moveLeader(MoveLeaderRequest.newBuilder().setTargetID(heirId).build());
+            return true;
         } catch (StatusRuntimeException e) {
             return false;
         }

@@ -1,6 +1,11 @@
 package dev.akkad.it.faults;
 
+import dev.akkad.bench.compare.process.DelayProxy;
+import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.TestCluster;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.OptionalLong;
 
 /** A {@link PeerProxy} between the members of a test's cluster. */
@@ -17,6 +22,16 @@ final class Cables extends PeerProxy implements Wires {
     static Cables lay(TestCluster cluster) {
         Cables cables = new Cables(cluster);
         cluster.members().forEach(member -> member.advertise(cables.add(member.listener())));
+        return cables;
+    }
+
+    /** The same between members that are a round trip of {@code distance} apart. */
+    static Cables lay(TestCluster cluster, DelayProxy distance) throws IOException {
+        Cables cables = new Cables(cluster);
+        for (ClusterMember member : cluster.members()) {
+            int delayedPort = distance.add(member.peerPort());
+            member.advertise(cables.add(new InetSocketAddress(InetAddress.getLoopbackAddress(), delayedPort)));
+        }
         return cables;
     }
 
