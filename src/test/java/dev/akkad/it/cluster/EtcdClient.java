@@ -132,7 +132,8 @@ public final class EtcdClient implements Endpoint, AutoCloseable {
         try {
             MaintenanceGrpc.newBlockingStub(channel)
                     .withDeadlineAfter(20, TimeUnit.SECONDS)
-                    .moveLeader(MoveLeaderRequest.newBuilder().setTargetID(heirId).build());
+                    .moveLeader(
+                            MoveLeaderRequest.newBuilder().setTargetID(heirId).build());
             return true;
         } catch (StatusRuntimeException e) {
             return false;

@@ -150,8 +150,8 @@ final class BenchFeatureRowsIT {
 
     @Test
     void distanceDelaysBothServers() {
-        String out = succeeds(
-                "--rows=distance --seconds=1 --warmup-seconds=0.5", "--kubernetes=" + Judges.kubernetes());
+        String out =
+                succeeds("--rows=distance --seconds=1 --warmup-seconds=0.5", "--kubernetes=" + Judges.kubernetes());
 
         String atLeastTwenty = "([2-9][0-9]|[0-9]{3})[0-9.]*";
         for (String figure : List.of(
@@ -162,7 +162,8 @@ final class BenchFeatureRowsIT {
             assertThat(out).containsPattern(line("`distance`", figure, atLeastTwenty, atLeastTwenty));
         }
         assertThat(out)
-                .containsPattern(line("`distance`", "2 ms, alone: event at a follower, median, ms", POSITIVE, POSITIVE));
+                .containsPattern(
+                        line("`distance`", "2 ms, alone: event at a follower, median, ms", POSITIVE, POSITIVE));
     }
 
     @Test
