@@ -34,7 +34,7 @@ final class LeaderReads {
     private final Announcer announcer;
     private final BooleanSupplier hasCommittedInTerm;
     private final Deque<Round> open = new ArrayDeque<>();
-    private final List<Held> held = new ArrayList<>();
+    private final Deque<Held> held = new ArrayDeque<>();
     private List<Read> waiting = new ArrayList<>();
     private long round;
 
@@ -123,15 +123,27 @@ final class LeaderReads {
             core.out.send(
                     new ReadIndexResponse(core.term(), core.id(), read.from(), read.context(), committed, announced));
         } else {
-            held.add(new Held(read, index));
+            hold(new Held(read, index));
         }
     }
 
+    /**
+     * A response also serves the follower's earlier rounds, so two requests of each are enough. The newest covers all of
+     * its reads, and the oldest is answered however many follow.
+     */
+    private void hold(Held newest) {
+        held.stream()
+                .filter(each -> each.read().from() == newest.read().from())
+                .skip(1)
+                .findFirst()
+                .ifPresent(held::remove);
+        held.add(newest);
+    }
+
     private void answerHeld() {
-        if (!held.isEmpty()) {
-            List<Held> all = List.copyOf(held);
-            held.clear();
-            all.forEach(each -> answer(each.read(), each.index()));
+        for (int left = held.size(); left > 0; left--) {
+            Held oldest = held.remove();
+            answer(oldest.read(), oldest.index());
         }
     }
 

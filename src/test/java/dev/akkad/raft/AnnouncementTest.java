@@ -84,6 +84,18 @@ final class AnnouncementTest {
     }
 
     @Test
+    void onlyTheFirstAndTheLastRequestOfSuchAFollowerAreKept() {
+        commitOnlyAtTheFollowers();
+        for (long round = 7; round <= 100; round++) {
+            cluster.step(1, receive(new ReadIndexRequest(1, 3, 1, round, false)));
+        }
+
+        assertThat(cluster.step(1, receive(Cores.matches(1, 2, 1, 2))).messages())
+                .filteredOn(ReadIndexResponse.class::isInstance)
+                .containsExactly(new ReadIndexResponse(1, 1, 3, 7, 2, 0), new ReadIndexResponse(1, 1, 3, 100, 2, 0));
+    }
+
+    @Test
     void nothingIsAnnouncedDuringAChangeOfTheMembership() {
         cluster.dropAll(AppendResponse.class::isInstance).change(1, ConfigChange.Type.ADD_VOTER, 4);
 
