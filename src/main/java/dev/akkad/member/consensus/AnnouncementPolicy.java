@@ -49,16 +49,20 @@ final class AnnouncementPolicy {
     @Nullable
     Input next(Raft raft) {
         boolean leads = raft.role() == RoleName.LEADER;
-        boolean mayGain = leads && distances.isMajorityDistant();
-        if (!mayGain) {
+        if (!leads) {
             followers.clear();
         }
-        boolean isWanted = leads && env.settings().timing().announcing().isOn(mayGain && followersKeepUp(raft));
+        // The disks are timed even while the majority is near, so that a change of the distance hides no stall.
+        boolean gains = leads && followersKeepUp(raft) && distances.isMajorityDistant();
+        boolean isWanted = leads && env.settings().timing().announcing().isOn(gains);
         env.meters().raft().announces.lazySet(isWanted && raft.mayAnnounce());
         return isWanted == raft.wantsToAnnounce() ? null : new Input.Announce(isWanted);
     }
 
     private boolean followersKeepUp(Raft raft) {
+        if (raft.membership().voters().size() == 1) {
+            return false;
+        }
         long now = env.clock().monotonicNanos();
         if (followers.isEmpty() || now - surveyedNanos >= SURVEY_NANOS) {
             survey(raft, now);

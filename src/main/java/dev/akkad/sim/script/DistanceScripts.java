@@ -87,7 +87,7 @@ public final class DistanceScripts {
         if (stage.world.members().size() == 3) {
             warnOfOneDisk(stage, stage.followers().getFirst());
         }
-        stage.followers().forEach(follower -> stall(stage, follower, MINUTE));
+        stage.followers().forEach(follower -> stage.stallJournal(follower, MINUTE));
         // A nearly full disk has raised the alarm, under which a put would not reach the log.
         stage.send(
                 stage.leader(), new Question.Submit(new Request.DeleteRange(KeyRange.single(Bytes.utf8("k")), false)));
@@ -104,14 +104,18 @@ public final class DistanceScripts {
                 stage.leader().node().meters().raft().announces.get());
         switch (Math.floorMod(stage.world.options().seed(), 3)) {
             case 0 -> {
-                stall(stage, follower, Duration.ofSeconds(1));
+                stage.stallJournal(follower, Duration.ofSeconds(1));
                 stage.ask(stage.leader(), Stage.put("k", 1, 0));
-                stage.pass(MINUTE.dividedBy(2));
+                stage.pass(Duration.ofSeconds(2));
+                // The leader must remember the stall although it has no reason to announce for a while.
+                stage.world.members().forEach(member -> place(stage, member, Duration.ZERO));
+                stage.pass(Duration.ofSeconds(2));
+                spreadEvenly(stage);
                 IntStream.range(0, 10).forEach(i -> stage.ask(stage.leader(), Stage.put("k", 1, 0)));
             }
             case 1 -> {
                 for (int i = 0; i < 10; i++) {
-                    stall(stage, follower, ROUND_TRIP.multipliedBy(4));
+                    stage.stallJournal(follower, ROUND_TRIP.multipliedBy(4));
                     stage.ask(stage.leader(), Stage.put("k", 1, 0));
                     stage.pass(ROUND_TRIP.multipliedBy(5));
                 }
@@ -126,10 +130,6 @@ public final class DistanceScripts {
                 stage.pass(Duration.ofSeconds(1));
             }
         }
-    }
-
-    private static void stall(Stage stage, SimMember member, Duration time) {
-        member.host().holdUp("akkad.journal.dispatcher", stage.world.loop().nowNanos(), time.toNanos());
     }
 
     public static void settleNearAMajority(Stage stage) {

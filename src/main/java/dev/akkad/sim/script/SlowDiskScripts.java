@@ -22,20 +22,20 @@ public final class SlowDiskScripts {
                 "nobody runs ahead of an equal disk", !stage.world.consensus().runsAhead(member.id()));
         proveSlow(stage, member);
 
-        stall(stage, member, election.multipliedBy(3));
+        stage.stallJournal(member, election.multipliedBy(3));
         List<Outcome> answer = stage.send(member, new Question.Submit(Stage.put("k", 1, 0)));
         stage.await("a put does not wait for the slow disk", election.dividedBy(2), () -> !answer.isEmpty());
         stage.pass(election.multipliedBy(2));
         expectWaiting(stage, member, "the lead is bounded in time", () -> put(stage, stage.leader(), 1));
 
-        stall(stage, member, election);
+        stage.stallJournal(member, election);
         expectWaiting(
                 stage,
                 member,
                 "the lead is bounded in bytes",
                 () -> IntStream.range(0, 10).forEach(i -> put(stage, stage.leader(), 1_000_000)));
 
-        stall(stage, member, election);
+        stage.stallJournal(member, election);
         expectWaiting(stage, member, "a change of the membership waits for the disk", () -> {
             stage.response(stage.send(
                     stage.leader(),
@@ -68,7 +68,7 @@ public final class SlowDiskScripts {
             stage.pass(Duration.ofMillis(50));
         }
         stage.pass(SECOND.multipliedBy(2));
-        stall(stage, member, SECOND.multipliedBy(3));
+        stage.stallJournal(member, SECOND.multipliedBy(3));
         put(stage, member, 1);
         put(stage, member, 1);
         stage.pass(SECOND.multipliedBy(2)); // the store is due
@@ -94,24 +94,20 @@ public final class SlowDiskScripts {
         SimMember member = stage.followers().get(0);
         proveSlow(stage, member);
         stage.isolate(stage.followers().get(1));
-        stall(stage, member, SECOND);
+        stage.stallJournal(member, SECOND);
         put(stage, member, 1);
     }
 
     /** The disk stalls again just as the record is to be written. */
     private static void proveSlow(Stage stage, SimMember member) {
-        stall(stage, member, SECOND);
+        stage.stallJournal(member, SECOND);
         put(stage, member, 1);
-        stall(stage, member, SECOND);
+        stage.stallJournal(member, SECOND);
         put(stage, member, 1);
         stage.await(
                 "the member records that it may run ahead",
                 () -> stage.world.consensus().runsAhead(member.id()));
         stage.pass(SECOND.multipliedBy(2));
-    }
-
-    private static void stall(Stage stage, SimMember member, Duration time) {
-        member.host().holdUp("akkad.journal.dispatcher", stage.world.loop().nowNanos(), time.toNanos());
     }
 
     private static void put(Stage stage, SimMember member, int bytes) {

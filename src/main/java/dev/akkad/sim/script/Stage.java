@@ -210,6 +210,11 @@ public final class Stage {
         response(send(leader(), (node, reply) -> node.moveLeader(to.id(), reply)));
     }
 
+    /** The member's journal begins no write for that long. */
+    public void stallJournal(SimMember member, Duration time) {
+        member.host().holdUp("akkad.journal.dispatcher", world.loop().nowNanos(), time.toNanos());
+    }
+
     public void isolate(SimMember member) {
         world.network().cutTo(member.id());
         world.network().cutFrom(member.id());
