@@ -9,6 +9,8 @@ import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLSocketFactory;
 
@@ -58,6 +60,12 @@ public final class HttpCall {
         return body(contentType, text);
     }
 
+    /** Connects without sending the request, for a caller that times the response alone. */
+    public HttpCall connect() throws IOException {
+        connection.connect();
+        return this;
+    }
+
     /** The first call of this or of the methods below sends the request. */
     public int status() throws IOException {
         return connection.getResponseCode();
@@ -65,6 +73,17 @@ public final class HttpCall {
 
     public boolean succeeded() throws IOException {
         return status() / 100 == 2;
+    }
+
+    /** Throws if the status is that of an error. */
+    public HttpCall orFail() throws IOException {
+        var unused = connection.getInputStream();
+        return this;
+    }
+
+    /** The server's time, to the second, if the response has it. */
+    public Optional<Instant> date() {
+        return Optional.of(connection.getDate()).filter(millis -> millis != 0).map(Instant::ofEpochMilli);
     }
 
     /** Returns the response's body as it arrives, whatever the status. */

@@ -51,6 +51,6 @@ final class AnnouncedReads {
 
     /** Drops the rounds that no client is waiting for. */
     void keepOnly(LongPredicate isWaiting) {
-        rounds.removeIf(round -> round.reads().stream().noneMatch(read -> isWaiting.test(read.id())));
+        rounds.removeIf(round -> round.isAbandoned(isWaiting));
     }
 }

@@ -1,8 +1,6 @@
 package dev.akkad.sim.check;
 
-import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -76,18 +74,8 @@ public final class CommittedHistory<V> {
         return effective(writes, revision).isEmpty();
     }
 
-    /** Leaves out each delete of a key that is absent by then. */
     private List<Action.Change> effective(List<Action.Change> writes, long before) {
-        Map<String, Boolean> exists = new HashMap<>();
-        List<Action.Change> effective = new ArrayList<>();
-        for (Action.Change write : writes) {
-            boolean isPut = write instanceof Action.Put;
-            if (isPut || exists.getOrDefault(write.key(), get(write.key(), before) != null)) {
-                effective.add(write);
-                exists.put(write.key(), isPut);
-            }
-        }
-        return effective;
+        return Replay.effective(writes, key -> get(key, before) != null);
     }
 
     /** Returns the key's next change. */

@@ -1,9 +1,12 @@
 package dev.akkad.sim.check;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** A reference model of the store: the keys at one revision, advanced one whole revision at a time. */
@@ -41,12 +44,15 @@ final class Replay {
         return guards.stream().allMatch(guard -> guard.holdsFor(live.get(guard.key())));
     }
 
-    /** The changes that would change something: all but deletes of absent keys. */
-    List<Action.Change> effective(List<Action.Change> changes) {
+    /** Leaves out each delete of a key that is absent by then. */
+    static List<Action.Change> effective(List<Action.Change> changes, Predicate<String> existedBefore) {
+        Map<String, Boolean> exists = new HashMap<>();
         List<Action.Change> effective = new ArrayList<>();
         for (Action.Change change : changes) {
-            if (change instanceof Action.Put || live.containsKey(change.key())) {
+            boolean isPut = change instanceof Action.Put;
+            if (isPut || exists.computeIfAbsent(change.key(), existedBefore::test)) {
                 effective.add(change);
+                exists.put(change.key(), isPut);
             }
         }
         return effective;
@@ -54,7 +60,7 @@ final class Replay {
 
     /** Makes the changes, as one revision if there is anything to change. */
     void apply(List<Action.Change> changes) {
-        List<Action.Change> effective = effective(changes);
+        List<Action.Change> effective = effective(changes, live::containsKey);
         if (effective.isEmpty()) {
             return;
         }

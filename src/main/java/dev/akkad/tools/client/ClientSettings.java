@@ -1,13 +1,11 @@
 package dev.akkad.tools.client;
 
+import dev.akkad.base.net.HttpCall;
 import dev.akkad.base.tls.ClientTls;
 import java.io.IOException;
-import java.net.Proxy;
 import java.net.URI;
-import java.net.URLConnection;
 import java.time.Duration;
 import java.util.List;
-import javax.net.ssl.HttpsURLConnection;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,16 +45,10 @@ public record ClientSettings(
     }
 
     /** A plain HTTP request to a member, with the TLS of its calls and like them without a proxy. */
-    public URLConnection http(Address address, String path, Duration timeout) throws IOException {
+    public HttpCall get(Address address, String path, Duration timeout) throws IOException {
         String scheme = usesTls(address) ? "https://" : "http://";
-        URLConnection connection =
-                URI.create(scheme + address.authority() + path).toURL().openConnection(Proxy.NO_PROXY);
-        if (connection instanceof HttpsURLConnection secure && tls != null) {
-            secure.setSSLSocketFactory(tls.sockets());
-        }
-        connection.setConnectTimeout((int) Math.max(1, timeout.toMillis()));
-        connection.setReadTimeout(connection.getConnectTimeout());
-        return connection;
+        HttpCall call = new HttpCall("GET", URI.create(scheme + address.authority() + path), timeout);
+        return usesTls(address) && tls != null ? call.sockets(tls.sockets()) : call;
     }
 
     /** Empty for no login. */

@@ -3,9 +3,6 @@ package dev.akkad.tools.session;
 import dev.akkad.tools.client.Address;
 import dev.akkad.tools.client.ClientSettings;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.URLConnection;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,11 +25,8 @@ public final class MetricsPage {
     }
 
     public static MetricsPage of(Address address, ClientSettings settings, Duration timeout) throws IOException {
-        URLConnection connection = settings.http(address, "/metrics", timeout);
         MetricsPage page = new MetricsPage();
-        try (InputStream in = connection.getInputStream()) {
-            new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().forEach(page::line);
-        }
+        settings.get(address, "/metrics", timeout).orFail().text().lines().forEach(page::line);
         return page;
     }
 

@@ -85,7 +85,7 @@ final class Histories {
         if (!store.holds(write.guards())) {
             return new Result.Wrote(store.revision(), false, false);
         }
-        List<Action.Change> effective = store.effective(write.changes());
+        List<Action.Change> effective = Replay.effective(write.changes(), store.live()::containsKey);
         store.apply(write.changes());
         if (!effective.isEmpty()) {
             log.add(new Commit(store.revision(), effective));

@@ -32,6 +32,6 @@ public final class ConfirmedReads {
 
     /** Drops the rounds that no client is waiting for. Thread-safe. */
     public void keepOnly(LongPredicate isWaiting) {
-        rounds.removeIf(round -> round.reads().stream().noneMatch(read -> isWaiting.test(read.id())));
+        rounds.removeIf(round -> round.isAbandoned(isWaiting));
     }
 }

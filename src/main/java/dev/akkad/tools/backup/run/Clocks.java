@@ -1,10 +1,10 @@
 package dev.akkad.tools.backup.run;
 
+import dev.akkad.base.net.HttpCall;
 import dev.akkad.tools.client.Address;
 import dev.akkad.tools.client.ClientSettings;
 import dev.akkad.tools.daemon.Workspace;
 import java.io.IOException;
-import java.net.URLConnection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -40,14 +40,13 @@ final class Clocks {
 
     private static Optional<Duration> ask(ClientSettings cluster, Address address) {
         try {
-            URLConnection connection = cluster.http(address, "/version", TOLERANCE);
-            connection.connect();
+            HttpCall call = cluster.get(address, "/version", TOLERANCE).connect();
             Instant asked = Instant.now();
-            connection.getInputStream().close();
+            call.orFail().stream().close();
             Instant answered = Instant.now();
-            Instant told = Instant.ofEpochMilli(connection.getDate());
-            boolean isUsable = connection.getDate() != 0 && answered.isBefore(asked.plusSeconds(1));
-            return isUsable ? Optional.of(Duration.between(answered, told.plusMillis(500))) : Optional.empty();
+            return call.date()
+                    .filter(_ -> answered.isBefore(asked.plusSeconds(1)))
+                    .map(told -> Duration.between(answered, told.plusMillis(500)));
         } catch (IOException e) {
             return Optional.empty();
         }

@@ -60,12 +60,14 @@ final class Currency {
 
     /** etcd's learner refuses linearizable reads to clients, but makes one for its own health check. */
     private static void confirmLearner(Client member, Deadline deadline) throws IOException {
-        member.settings()
-                .http(
+        member
+                .settings()
+                .get(
                         member.settings().addresses().get(0),
                         "/health?serializable=false&exclude=NOSPACE&exclude=CORRUPT",
                         Duration.ofMillis(deadline.atMost(Integer.MAX_VALUE)))
-                .getInputStream()
+                .orFail()
+                .stream()
                 .close();
     }
 }
