@@ -51,7 +51,7 @@ final class RangeReader {
             return new Outcome.Done(new Response.Range(current, List.of(), false, keyspace.count(request.range(), at)));
         }
         if (!isInKeyOrder(request.options())) {
-            return list(request.range(), at, current, request.options(), budget);
+            return list(request, at, current, budget);
         }
         return request.range().isSingle()
                 ? single(request.range(), at, current, request.options(), budget)
@@ -66,13 +66,15 @@ final class RangeReader {
         KeyVersion version = keyspace.find(range.key(), at);
         List<KeyValue> kvs = version == null || !options.filter().passes(version)
                 ? List.of()
-                : cut(List.of(version), options, budget);
+                : load(List.of(version), options.keysOnly() ? RangeReader::withoutValue : keyspace::load, budget);
         return kvs == null
                 ? TOO_LARGE
                 : new Outcome.Done(new Response.Range(current, kvs, false, version == null ? 0 : 1));
     }
 
-    private Outcome list(KeyRange range, long at, long current, RangeOptions options, ReadBudget budget) {
+    private Outcome list(Request.Range request, long at, long current, ReadBudget budget) {
+        KeyRange range = request.range();
+        RangeOptions options = request.options();
         long fetchMax = fetchMax(options);
         Candidates candidates = new Candidates(options, fetchMax, budget);
         keyspace.visit(range, at, candidates);
@@ -84,7 +86,7 @@ final class RangeReader {
         List<KeyVersion> found = candidates.found;
         boolean byValue = options.target() == SortTarget.VALUE;
         List<KeyValue> kvs =
-                byValue ? sortedByValue(found, options, budget) : cut(sorted(found, options), options, budget);
+                byValue ? sortedByValue(found, options, budget) : cut(sorted(found, options), request, budget);
         boolean more = options.limit() > 0 && found.size() > options.limit();
         return kvs == null ? TOO_LARGE : new Outcome.Done(new Response.Range(current, kvs, more, count));
     }
@@ -167,11 +169,15 @@ final class RangeReader {
         return found;
     }
 
-    private @Nullable List<KeyValue> cut(List<KeyVersion> sorted, RangeOptions options, ReadBudget budget) {
-        List<KeyVersion> wanted = sorted.subList(0, size(sorted, options));
-        return options.keysOnly()
-                ? load(wanted, RangeReader::withoutValue, budget)
-                : load(wanted, keyspace::load, budget);
+    /** Returns null if the budget is exceeded. */
+    private @Nullable List<KeyValue> cut(List<KeyVersion> sorted, Request.Range request, ReadBudget budget) {
+        KeyValueLoader loader = new KeyValueLoader(keyspace, request, budget);
+        for (KeyVersion version : sorted.subList(0, size(sorted, request.options()))) {
+            if (!loader.add(version)) {
+                return null;
+            }
+        }
+        return loader.finish();
     }
 
     private @Nullable List<KeyValue> sortedByValue(List<KeyVersion> found, RangeOptions options, ReadBudget budget) {

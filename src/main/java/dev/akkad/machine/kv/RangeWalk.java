@@ -1,10 +1,7 @@
 package dev.akkad.machine.kv;
 
-import dev.akkad.base.Bytes;
-import dev.akkad.base.SizeLimits;
 import dev.akkad.machine.mvcc.KeyValueCodec;
 import dev.akkad.machine.mvcc.Keyspace;
-import dev.akkad.machine.mvcc.RecentLists;
 import dev.akkad.machine.mvcc.StoredKeyValues;
 import dev.akkad.machine.mvcc.VersionVisitor;
 import dev.akkad.machine.request.Outcome;
@@ -14,6 +11,7 @@ import dev.akkad.machine.request.Request.Delivery;
 import dev.akkad.machine.request.Response;
 import java.util.IntSummaryStatistics;
 import java.util.List;
+import java.util.function.LongPredicate;
 
 /**
  * Reads one range in key order. Key-values are loaded during the scan of the index, so they are in memory only once. Of
@@ -30,7 +28,7 @@ final class RangeWalk {
     private long selected;
     private boolean more;
 
-    private boolean isRefused;
+    private boolean isCutShort;
 
     RangeWalk(Keyspace keyspace, Request.Range request, long at) {
         this.keyspace = keyspace;
@@ -43,55 +41,51 @@ final class RangeWalk {
     Outcome read(long current, ReadBudget budget) {
         if (request.delivery() == Delivery.PART) {
             // The call has reserved the memory of one part, and must not fail for memory halfway.
-            StoredKeyValues part = load(RangeParts.PART_BYTES, ReadBudget.ENDLESS);
+            StoredKeyValues part = load(bytes -> bytes < RangeParts.PART_BYTES, ReadBudget.ENDLESS);
             return new Outcome.Done(new Response.Range(current, part, false, 0));
         }
 
         if (request.delivery() == Delivery.PAGE) {
             // Its keys may be far larger than those that its limit was chosen for, and it must not fail halfway either.
-            StoredKeyValues page = load(RangeParts.WHOLE_BYTES_MAX / 2, budget);
+            StoredKeyValues page = load(bytes -> bytes < RangeParts.WHOLE_BYTES_MAX / 2, budget);
             long count = keyspace.count(request.range(), at);
             return new Outcome.Done(new Response.Range(current, page, count > page.size(), count));
         }
 
-        long bytesMax = request.delivery() == Delivery.WHOLE ? Long.MAX_VALUE : RangeParts.WHOLE_BYTES_MAX;
-        StoredKeyValues kvs = load(bytesMax, budget);
-        if (isRefused && request.delivery() != Delivery.WHOLE_OR_PARTS) {
-            return RangeReader.TOO_LARGE;
-        }
-        if (!isRefused && kvs.heldBytes() < bytesMax) {
+        boolean mayHaveParts = request.delivery() == Delivery.WHOLE_OR_PARTS;
+        StoredKeyValues kvs = load(mayHaveParts ? new Forecast()::isWhole : _ -> true, budget);
+        if (!isCutShort) {
             return new Outcome.Done(new Response.Range(current, kvs, more, count()));
+        }
+        if (!mayHaveParts) {
+            return RangeReader.TOO_LARGE;
         }
         RangeParts parts = measure();
         return new Outcome.Done(new Response.Range(current, List.of(), more, count(), parts));
     }
 
-    /** Stops after the key-value that reaches {@code bytesMax}. */
-    private StoredKeyValues load(long bytesMax, ReadBudget budget) {
-        StoredKeyValues.Builder kvs = new StoredKeyValues.Builder();
-        RecentLists.Records previous =
-                keyspace.recentLists().find(request.range().key());
-        scan(version -> {
-            long before = kvs.heldBytes();
-            Bytes stored = null;
-            if (options.keysOnly()) {
-                kvs.add(KeyValueCodec.encode(RangeReader.withoutValue(version)));
-            } else {
-                Bytes shared = previous.get(version.revision());
-                stored = shared != null ? shared : keyspace.stored(version);
-                if (stored != null) { // else a compaction has removed it, and the read will be repeated
-                    kvs.add(version.revision(), stored);
-                }
-            }
-            isRefused = !(stored != null && stored.length() > SizeLimits.COPIED_VALUE_BYTES_MAX
-                    ? budget.take(KeyValueCodec.decode(stored))
-                    : budget.take(kvs.heldBytes() - before));
-            return !isRefused && kvs.heldBytes() < bytesMax;
-        });
+    /** What is loaded of a response that then goes in parts is wasted, so its beginning predicts its length. */
+    private final class Forecast {
+        private boolean isMade;
 
-        StoredKeyValues loaded = kvs.build();
-        keyspace.recentLists().add(request.range().key(), loaded.shared());
-        return loaded;
+        boolean isWhole(long heldBytes) {
+            if (isMade || heldBytes < RangeParts.PART_BYTES) {
+                return heldBytes < RangeParts.WHOLE_BYTES_MAX;
+            }
+            isMade = true;
+            double keys = Math.min(limit(), (double) selected / scanned * keyspace.count(request.range(), at));
+            return keys / selected * heldBytes < RangeParts.WHOLE_BYTES_MAX;
+        }
+    }
+
+    /** @param goesOn is asked after each key-value, with the bytes that are held so far */
+    private StoredKeyValues load(LongPredicate goesOn, ReadBudget budget) {
+        KeyValueLoader loader = new KeyValueLoader(keyspace, request, budget);
+        scan(version -> {
+            isCutShort = !loader.add(version) || !goesOn.test(loader.heldBytes());
+            return !isCutShort;
+        });
+        return loader.finish();
     }
 
     private RangeParts measure() {
@@ -109,7 +103,7 @@ final class RangeWalk {
 
     /** Visits the versions that pass the filter, up to the limit. */
     private void scan(VersionVisitor visitor) {
-        long limit = options.limit() > 0 ? options.limit() : Long.MAX_VALUE;
+        long limit = limit();
         scanned = 0;
         selected = 0;
         keyspace.visit(request.range(), at, version -> {
@@ -124,6 +118,10 @@ final class RangeWalk {
             selected++;
             return visitor.visit(version);
         });
+    }
+
+    private long limit() {
+        return options.limit() > 0 ? options.limit() : Long.MAX_VALUE;
     }
 
     private long count() {

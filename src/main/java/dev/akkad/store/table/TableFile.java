@@ -13,12 +13,17 @@ final class TableFile {
     /** The JDK reads through native memory of the same length. This much stays in the processor's cache. */
     private static final int PIECE_BYTES = 120 << 10;
 
+    private static final long UNKNOWN = -1;
+
     final Path path;
     final long number;
     // Not a channel: an interrupt of one reader would close it for all.
     private final RandomAccessFile file;
     private final Damage damage;
     private final AtomicInteger references = new AtomicInteger(1);
+
+    /** The file's pointer, guarded by {@code this}. */
+    private long position;
 
     TableFile(Path directory, long number, Damage damage) throws IOException {
         this.damage = damage;
@@ -38,11 +43,16 @@ final class TableFile {
 
     synchronized byte[] read(long offset, int length, byte[] into) throws IOException {
         try {
-            file.seek(offset);
+            // A list often reads neighbouring records, and a seek is a system call.
+            if (offset != position) {
+                file.seek(offset);
+            }
+            position = UNKNOWN; // A read that fails may have moved it.
             for (int at = 0, part; at < length; at += part) {
                 part = Math.min(length - at, PIECE_BYTES);
                 file.readFully(into, at, part);
             }
+            position = offset + length;
             return into;
         } catch (EOFException e) {
             throw damaged("it ends before byte " + (offset + length));

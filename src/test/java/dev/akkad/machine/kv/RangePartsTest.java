@@ -21,6 +21,7 @@ import dev.akkad.machine.request.Response;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -94,6 +95,43 @@ final class RangePartsTest {
 
         assertThat(range.kvs()).hasSize(100);
         assertThat(range.parts().isEmpty()).isTrue();
+    }
+
+    @Test
+    void aResponseOfSeveralPartsLengthIsStillWhole() {
+        RangeOptions some = new RangeOptions(700, SortOrder.NONE, SortTarget.KEY, false, false, RevisionFilter.NONE);
+        RangeOptions filtered =
+                new RangeOptions(0, SortOrder.NONE, SortTarget.KEY, false, false, new RevisionFilter(0, 701, 0, 0));
+
+        assertThat(read(new Request.Range(ALL, 0, false, some).allowingParts()).kvs())
+                .hasSize(700);
+        assertThat(read(new Request.Range(ALL, 0, false, filtered).allowingParts())
+                        .kvs())
+                .hasSize(700);
+    }
+
+    @Test
+    void littleOfALongResponseIsLoadedInVain() {
+        AtomicLong loadedBytes = new AtomicLong();
+        ReadBudget counting = new ReadBudget() {
+            @Override
+            public boolean take(long bytes) {
+                loadedBytes.addAndGet(bytes);
+                return true;
+            }
+
+            @Override
+            public void giveBack() {}
+        };
+
+        Outcome outcome =
+                kit.machine.read(new Request.Range(ALL, 0, false, RangeOptions.DEFAULT).allowingParts(), counting);
+
+        assertThat(((Response.Range) ((Outcome.Done) outcome).response())
+                        .parts()
+                        .keys())
+                .isEqualTo(KEYS);
+        assertThat(loadedBytes).hasValueLessThan(2L * RangeParts.PART_BYTES);
     }
 
     @Test
