@@ -139,11 +139,15 @@ public final class ResponseBudget implements ReadBudget {
         return take(reservation().sharesValues() ? SHARING_BYTES : textBytes);
     }
 
-    /** For a list whose elements are objects of about this size, beside their contents. */
-    public <T> boolean takeEach(Iterable<T> list, ToIntFunction<T> length) {
+    /** What to {@link #take} for an element of a list: an object with contents of this length. */
+    public static long elementBytes(int length) {
+        return OBJECT_BYTES / 2 / COPIES + length;
+    }
+
+    private <T> boolean takeEach(Iterable<T> list, ToIntFunction<T> length) {
         long bytes = 0;
         for (T each : list) {
-            bytes += OBJECT_BYTES / 2 / COPIES + length.applyAsInt(each);
+            bytes += elementBytes(length.applyAsInt(each));
         }
         return take(bytes);
     }

@@ -14,7 +14,9 @@ import dev.akkad.member.peer.codec.PeerMessage;
 import dev.akkad.member.runtime.protocol.LeaseCommand;
 import dev.akkad.member.runtime.protocol.LeaseCommand.KeepAlive;
 import dev.akkad.member.runtime.protocol.LeaseCommand.TimeToLive;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Answers a lease call where it came from: a {@link LeaseCallers#LOCAL} client, or the member that forwarded it. */
 final class LeaseReplies {
@@ -45,10 +47,11 @@ final class LeaseReplies {
             timeToLive(from, query, remaining, granted, List.of());
         } else if (machine.isReleased()) {
             refuse(from, query, EtcdError.TIMEOUT);
-        } else if (hasRoomFor(query, machine.leaseKeys(query.leaseId()))) {
-            timeToLive(from, query, remaining, granted, List.copyOf(machine.leaseKeys(query.leaseId())));
         } else {
-            refuse(from, query, EtcdError.ANSWERS_TOO_LARGE);
+            unpack(query, machine.leaseKeys(query.leaseId()))
+                    .ifPresentOrElse(
+                            keys -> timeToLive(from, query, remaining, granted, keys),
+                            () -> refuse(from, query, EtcdError.ANSWERS_TOO_LARGE));
         }
     }
 
@@ -61,11 +64,21 @@ final class LeaseReplies {
         }
     }
 
-    private boolean hasRoomFor(TimeToLive query, Iterable<Bytes> keys) {
+    /** Empty if there is no memory for the keys. */
+    private Optional<List<Bytes>> unpack(TimeToLive query, Iterable<Bytes> packed) {
         ResponseBudget budget = inFlight.pending.budget(query.id(), null);
-        boolean hasRoom = budget.takeEach(keys, Bytes::length);
-        budget.giveBack(); // The recipient reserves what it retains.
-        return hasRoom;
+        try {
+            List<Bytes> keys = new ArrayList<>();
+            for (Bytes key : packed) {
+                if (!budget.take(ResponseBudget.elementBytes(key.length()))) {
+                    return Optional.empty();
+                }
+                keys.add(key);
+            }
+            return Optional.of(keys);
+        } finally {
+            budget.giveBack(); // The recipient reserves what it retains.
+        }
     }
 
     void leases(LeaseCommand.ListLeases query, List<Long> ids) {
