@@ -1,10 +1,7 @@
 package dev.akkad.base.input;
 
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.CodingErrorAction;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HexFormat;
 
 /** Formats values as Go does. */
 public final class GoText {
@@ -19,15 +16,10 @@ public final class GoText {
 
     /** As {@code %q} does with bytes, which need not be text. */
     public static String quote(byte[] bytes) {
+        String text = Typed.text(bytes);
         StringBuilder quoted = new StringBuilder(bytes.length + 2).append('"');
-        for (int i = 0; i < bytes.length; ) {
-            int length = sequenceLength(bytes, i);
-            if (length == 0) {
-                hex(quoted.append("\\x"), bytes[i++]);
-                continue;
-            }
-            int rune = new String(bytes, i, length, StandardCharsets.UTF_8).codePointAt(0);
-            i += length;
+        for (int i = 0, rune; i < text.length(); i += Character.charCount(rune)) {
+            rune = text.codePointAt(i);
             rune(quoted, rune);
         }
         return quoted.append('"').toString();
@@ -47,12 +39,12 @@ public final class GoText {
             default -> {
                 if (isPrintable(rune)) {
                     quoted.appendCodePoint(rune);
-                } else if (rune < 0x80) {
+                } else if (rune < 0x80 || Typed.isEscape(rune)) {
                     hex(quoted.append("\\x"), (byte) rune);
                 } else if (rune > 0xffff) {
-                    quoted.append(String.format("\\U%08x", rune));
+                    quoted.append("\\U").append(HexFormat.of().toHexDigits(rune));
                 } else {
-                    quoted.append(String.format("\\u%04x", rune));
+                    quoted.append("\\u").append(HexFormat.of().toHexDigits((char) rune));
                 }
             }
         }
@@ -73,27 +65,6 @@ public final class GoText {
                     Character.SPACE_SEPARATOR -> false;
             default -> true;
         };
-    }
-
-    /** Length of the valid UTF-8 sequence at {@code at}; 0 if there is none. */
-    private static int sequenceLength(byte[] bytes, int at) {
-        int first = bytes[at] & 0xff;
-        if (first < 0x80) {
-            return 1;
-        }
-        int length = first >= 0xf0 ? 4 : first >= 0xe0 ? 3 : first >= 0xc2 ? 2 : 0;
-        if (length == 0 || at + length > bytes.length) {
-            return 0;
-        }
-        try {
-            StandardCharsets.UTF_8
-                    .newDecoder()
-                    .onMalformedInput(CodingErrorAction.REPORT)
-                    .decode(ByteBuffer.wrap(bytes, at, length));
-            return length;
-        } catch (CharacterCodingException e) {
-            return 0;
-        }
     }
 
     private static void hex(StringBuilder out, byte b) {

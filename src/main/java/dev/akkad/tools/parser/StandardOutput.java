@@ -31,6 +31,18 @@ public final class StandardOutput extends PrintStream {
         writeBytes(Typed.bytes(String.valueOf(text)));
     }
 
+    /** The inherited method sends each line break through an encoder and two buffers. */
+    @Override
+    public void println() {
+        write('\n');
+    }
+
+    @Override
+    public synchronized void println(@Nullable String line) {
+        print(line);
+        println();
+    }
+
     /** Flushes, and fails if any output was lost: silently, as SIGPIPE would, if the reader has closed the pipe. */
     public static void requireWritten(PrintStream out) throws Failure {
         if (out.checkError()) {

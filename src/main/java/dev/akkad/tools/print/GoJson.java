@@ -43,37 +43,39 @@ public final class GoJson {
     private void message(Message message) throws IOException {
         json.writeStartObject();
         for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
-            boolean isSet = field.isRepeated() ? message.getRepeatedFieldCount(field) > 0 : isSet(message, field);
-            if (!isSet) {
+            Object value = message.getField(field);
+            if (!isSet(message, field, value)) {
                 continue;
             }
             OneofDescriptor oneof = field.getRealContainingOneof();
             if (oneof == null) {
-                field(message, field);
+                field(field, value);
             } else {
                 String name = oneof.getName();
                 json.writeObjectFieldStart(Character.toUpperCase(name.charAt(0)) + name.substring(1));
-                field(message, field);
+                field(field, value);
                 json.writeEndObject();
             }
         }
         json.writeEndObject();
     }
 
-    private static boolean isSet(Message message, FieldDescriptor field) {
-        return field.hasPresence()
-                ? message.hasField(field)
-                : !message.getField(field).equals(field.getDefaultValue());
+    private static boolean isSet(Message message, FieldDescriptor field, Object value) {
+        return field.hasPresence() ? message.hasField(field) : !value.equals(defaultOf(field));
     }
 
-    private void field(Message message, FieldDescriptor field) throws IOException {
+    private static Object defaultOf(FieldDescriptor field) {
+        return field.isRepeated() ? List.of() : field.getDefaultValue();
+    }
+
+    private void field(FieldDescriptor field, Object value) throws IOException {
         json.writeFieldName(field.getName());
         if (!field.isRepeated()) {
-            value(field, message.getField(field));
+            value(field, value);
             return;
         }
         json.writeStartArray();
-        for (Object item : (List<?>) message.getField(field)) {
+        for (Object item : (List<?>) value) {
             value(field, item);
         }
         json.writeEndArray();

@@ -7,7 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.akkad.base.input.GoDuration;
 import dev.akkad.base.input.GoParse;
 import dev.akkad.base.input.GoText;
+import dev.akkad.base.input.Typed;
 import java.time.Duration;
+import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,6 +22,27 @@ final class GoTextTest {
         assertThat(GoText.quote("\u2603\u00fc")).isEqualTo("\"\u2603\u00fc\"");
         assertThat(GoText.quote("\u200b\u00a0")).isEqualTo("\"\\u200b\\u00a0\"");
         assertThat(GoText.quote(new byte[] {(byte) 0xff, 'a', (byte) 0xc3})).isEqualTo("\"\\xffa\\xc3\"");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "e28261, \\xe2\\x82a", // The sequence is cut short.
+        "c0af, \\xc0\\xaf", // It is longer than it must be.
+        "edb280, \\xed\\xb2\\x80", // It encodes a surrogate.
+        "f09f9280ff, \ud83d\udc80\\xff", // Its low surrogate looks like a stray byte.
+        "f3b08080, \\U000f0000"
+    })
+    void bytesThatAreNoTextAreQuotedOneByOne(String hex, String quoted) {
+        byte[] bytes = HexFormat.of().parseHex(hex);
+
+        assertThat(GoText.quote(bytes)).isEqualTo('"' + quoted + '"');
+        assertThat(GoText.quote(Typed.text(bytes))).isEqualTo('"' + quoted + '"');
+    }
+
+    @Test
+    void theLowSurrogateOfACharacterIsNoStrayByte() {
+        assertThat(Typed.isText("\ud83d\udc80")).isTrue();
+        assertThat(Typed.isText("\udc80")).isFalse();
     }
 
     @ParameterizedTest
