@@ -39,15 +39,16 @@ final class StoreSchedule {
     }
 
     /**
-     * Only changes of keys and leases are gathered. The others are rare, and a restarted member acts on users, alarms
-     * and members before it has heard from a leader.
+     * Only changes of keys and leases are gathered, and lists of alarms, which change nothing. The others are rare, and
+     * a restarted member acts on users, alarms and members before it has heard from a leader.
      */
     void changed(Request request) {
         boolean isCommon = request instanceof Request.Op
                 || request instanceof Request.LeaseGrant
                 || request instanceof Request.LeaseRevoke
                 || request instanceof Request.LeaseCheckpoint
-                || request instanceof StandbyRequest.Replay;
+                || request instanceof StandbyRequest.Replay
+                || request instanceof Request.Alarm alarm && alarm.action() == Request.Alarm.Action.GET;
         if (!isCommon) {
             hurry();
         } else if (dueMillis == NEVER) {

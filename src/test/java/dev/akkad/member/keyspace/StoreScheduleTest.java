@@ -51,6 +51,14 @@ final class StoreScheduleTest {
     }
 
     @Test
+    void aListOfAlarmsIsNotHurriedButAnAlarmIs() {
+        schedule.changed(new Request.Alarm(Request.Alarm.Action.GET, 0, Request.AlarmType.NONE));
+        schedule.changed(new Request.Alarm(Request.Alarm.Action.ACTIVATE, 1, Request.AlarmType.NOSPACE));
+
+        assertThat(timers).containsExactly(1000L, 0L);
+    }
+
+    @Test
     void aRareChangeIsHurried() {
         schedule.changed(new Request.PublishMember(1, "a", List.of()));
 
