@@ -46,6 +46,11 @@ type options struct {
 	timeout      time.Duration
 	tokenFile    string
 	resume       bool
+	pid          int
+	only         string
+	ctl          string
+	utl          string
+	scratch      string
 	tls          transport.TLSInfo
 }
 
@@ -111,6 +116,11 @@ func parse(arguments []string, help io.Writer) (options, error) {
 	flags.StringVar(&o.tls.KeyFile, "key", "", "TLS: the client's key")
 	flags.BoolVar(&o.resume, "resume", false, "for kubernetes: an earlier run has left its objects")
 	flags.StringVar(&o.tokenFile, "token-file", "", "for an API server: a file with the bearer token")
+	flags.IntVar(&o.pid, "pid", 0, "for features: the member's process, whose processor time is reported")
+	flags.StringVar(&o.only, "only", "", "for features: a regular expression that selects some by their names")
+	flags.StringVar(&o.ctl, "ctl", "", "for features: the member's etcdctl or akkadctl")
+	flags.StringVar(&o.utl, "utl", "", "for features: its etcdutl or akkadutl")
+	flags.StringVar(&o.scratch, "scratch", "", "for features: a directory for the files of those programs")
 	if err := flags.Parse(arguments); err != nil {
 		if errors.Is(err, flag.ErrHelp) {
 			flags.SetOutput(help)
@@ -143,6 +153,9 @@ func (o options) check() error {
 	}
 	if (o.workload == "crowd" || o.workload == "bystander") && (len(o.endpoints) != 2 || o.connections != 2 || !o.usesTLS()) {
 		return errors.New("crowd needs two endpoints, --connections 2 and root's certificate")
+	}
+	if o.workload == "features" && (o.pid <= 0 || o.ctl == "" || o.utl == "" || o.scratch == "") {
+		return errors.New("features needs --pid, --ctl, --utl and --scratch")
 	}
 	if o.callsAPIServer() && (o.fill || o.compactEvery > 0 || o.during != "") {
 		return errors.New(o.workload + " does not reach the store: --fill, --compact-every and --during are not for it")

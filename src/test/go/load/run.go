@@ -70,7 +70,7 @@ func (l *load) prepare(background context.Context) error {
 }
 
 func (l *load) connect(endpoint string) error {
-	if l.workload == "gateway" {
+	if l.workload == "gateway" || l.workload == "features" {
 		if err := l.connectWeb(endpoint); err != nil {
 			return err
 		}

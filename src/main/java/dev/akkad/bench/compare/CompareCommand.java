@@ -49,7 +49,7 @@ public final class CompareCommand {
                             "rounds",
                             5,
                             "measurements of each row and server; of reopen, starts, and 3 unless given;"
-                                    + " of backup 3, of audit and flood 7, of distance 1"),
+                                    + " of backup and features 3, of audit and flood 7, of distance 1"),
                     Flag.fraction(
                             "seconds",
                             "10",
@@ -63,7 +63,8 @@ public final class CompareCommand {
                             "puts with 100 in flight after each start, for both servers; the"
                                     + " row's own load follows for a"
                                     + " third of that time. In the overview, all loads of the warm rows,"
-                                    + " and 30 unless given; in distance, its own calls, and 60 unless given"),
+                                    + " and 30 unless given; in distance, its own calls, and 60 unless given;"
+                                    + " in features, akkad's tours, and 120 unless given"),
                     Flag.text("servers", "etcd,akkad", "servers to run, in this order"),
                     Flag.text(
                             "etcd",
@@ -83,7 +84,9 @@ public final class CompareCommand {
                             "measure all rows of a round on one cluster: much faster, with warmer members."
                                     + " Memory then accumulates over rows. Restart rows still get their own cluster"),
                     Flag.integer(
-                            "keys", 10000, "size of the key space; of backup 50000 and of flood 3000 unless given"),
+                            "keys",
+                            10000,
+                            "size of the key space; of backup and features 50000 and of flood 3000 unless given"),
                     Flag.text(
                             "keep",
                             "",

@@ -13,6 +13,7 @@ import dev.akkad.bench.compare.rows.BackupRow;
 import dev.akkad.bench.compare.rows.ClientRows;
 import dev.akkad.bench.compare.rows.CrowdRows;
 import dev.akkad.bench.compare.rows.DistanceRow;
+import dev.akkad.bench.compare.rows.FeaturesRow;
 import dev.akkad.bench.compare.rows.FloodRow;
 import dev.akkad.bench.compare.rows.FollowRows;
 import dev.akkad.bench.compare.rows.IncidentRows;
@@ -65,7 +66,8 @@ record Rows(List<Row> list) {
                     feature("pair-incidents", PairRows::incidents, "rounds warmup-seconds"),
                     feature("pair-slow-witness", PairRows::slowWitness, "rounds warmup-seconds"),
                     feature("slow-disks", SlowDiskRow::run, "servers rounds seconds warmup-seconds rate keys"),
-                    feature("distance", DistanceRow::run, "servers rounds seconds warmup-seconds rate"))
+                    feature("distance", DistanceRow::run, "servers rounds seconds warmup-seconds rate"),
+                    feature("features", FeaturesRow::run, "servers rounds warmup-seconds keys"))
             .flatMap(List::stream)
             .toList());
 

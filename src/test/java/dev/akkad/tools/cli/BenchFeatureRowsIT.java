@@ -167,6 +167,20 @@ final class BenchFeatureRowsIT {
     }
 
     @Test
+    void featuresTimesEachInterfaceOfBothServers() {
+        String out = succeeds("--rows=features --keys=300 --rounds=1 --warmup-seconds=0");
+
+        for (String figure : List.of(
+                "young, gRPC: watch, cancel one for each key, ms",
+                "warm, gRPC: put, with a token, processor ms",
+                "warm, gateway: list all keys, by value, ms",
+                "warm, command line: snapshot restore, processor ms")) {
+            assertThat(out).containsPattern(line("`features`", figure, POSITIVE, POSITIVE));
+        }
+        assertThat(out).contains("warm, command line: undo of all keys, ms");
+    }
+
+    @Test
     void aWrongHashFailsItsRowButNotTheNext(@TempDir Path programs) throws IOException {
         Files.createSymbolicLink(programs.resolve("akkad"), AKKAD);
         Path wrong = Files.writeString(programs.resolve("akkadutl"), """

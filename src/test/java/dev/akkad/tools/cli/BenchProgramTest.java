@@ -67,7 +67,7 @@ class BenchProgramTest {
                         + " fixed-rate, reopen), large (large-catch-up, large-speed, large-defrag, large-start),"
                         + " backup, restore, follow, follow-into-etcd, follow-delete, audit, flood, crowd, sessions,"
                         + " killed-leader, incidents, pair-puts, pair-incidents, pair-slow-witness, slow-disks,"
-                        + " distance)",
+                        + " distance, features)",
                 "compare --rows backup --members 1 | --members is only for other rows than backup",
                 "compare --rows restore,follow --rate 2 | --rate is only for other rows than restore, follow",
                 "compare --rows follow --servers etcd | --servers is only for other rows than follow",
