@@ -8,6 +8,8 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -19,6 +21,9 @@ import java.util.function.BooleanSupplier;
  * a round needs a later one, because the responses to this round may predate it.
  */
 final class LeaderReads {
+    /** So many requests of one follower wait for a commit. That is more than arrive within a round trip. */
+    static final int HELD_MAX = 1024;
+
     /**
      * @param from the member that asks, which is a follower or this leader
      * @param awaitsCommit whether that member can wait for an index that is only announced
@@ -34,7 +39,7 @@ final class LeaderReads {
     private final Announcer announcer;
     private final BooleanSupplier hasCommittedInTerm;
     private final Deque<Round> open = new ArrayDeque<>();
-    private final Deque<Held> held = new ArrayDeque<>();
+    private final SortedMap<Long, Deque<Held>> held = new TreeMap<>();
     private List<Read> waiting = new ArrayList<>();
     private long round;
 
@@ -128,22 +133,23 @@ final class LeaderReads {
     }
 
     /**
-     * A response also serves the follower's earlier rounds, so two requests of each are enough. The newest covers all of
-     * its reads, and the oldest is answered however many follow.
+     * A response also serves the follower's earlier rounds. So beyond the limit, a request takes the place of the one
+     * before it, and the older ones are answered however many follow.
      */
     private void hold(Held newest) {
-        held.stream()
-                .filter(each -> each.read().from() == newest.read().from())
-                .skip(1)
-                .findFirst()
-                .ifPresent(held::remove);
-        held.add(newest);
+        Deque<Held> own = held.computeIfAbsent(newest.read().from(), _ -> new ArrayDeque<>());
+        if (own.size() == HELD_MAX) {
+            own.removeLast();
+        }
+        own.add(newest);
     }
 
     private void answerHeld() {
-        for (int left = held.size(); left > 0; left--) {
-            Held oldest = held.remove();
-            answer(oldest.read(), oldest.index());
+        for (Deque<Held> own : held.values()) {
+            while (!own.isEmpty() && own.element().index() <= core.commit()) {
+                Held oldest = own.remove();
+                answer(oldest.read(), oldest.index());
+            }
         }
     }
 

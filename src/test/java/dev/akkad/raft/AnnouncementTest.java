@@ -84,15 +84,18 @@ final class AnnouncementTest {
     }
 
     @Test
-    void onlyTheFirstAndTheLastRequestOfSuchAFollowerAreKept() {
+    void theOldestRequestsOfSuchAFollowerAreKeptAndItsNewest() {
         commitOnlyAtTheFollowers();
-        for (long round = 7; round <= 100; round++) {
+        long newest = 3L * LeaderReads.HELD_MAX;
+        for (long round = 1; round <= newest; round++) {
             cluster.step(1, receive(new ReadIndexRequest(1, 3, 1, round, false)));
         }
 
         assertThat(cluster.step(1, receive(Cores.matches(1, 2, 1, 2))).messages())
                 .filteredOn(ReadIndexResponse.class::isInstance)
-                .containsExactly(new ReadIndexResponse(1, 1, 3, 7, 2, 0), new ReadIndexResponse(1, 1, 3, 100, 2, 0));
+                .hasSize(LeaderReads.HELD_MAX)
+                .startsWith(new ReadIndexResponse(1, 1, 3, 1, 2, 0))
+                .endsWith(new ReadIndexResponse(1, 1, 3, newest, 2, 0));
     }
 
     @Test
