@@ -69,8 +69,12 @@ final class AnnouncementPolicy {
         }
         boolean doAllKeepUp = true;
         for (Voter voter : followers) {
-            voter.disk.observe(raft.durable(), raft.matchIndex(voter.id), voter.roundTripNanos, now);
-            doAllKeepUp &= voter.isFit && voter.disk.keepsUp(distances.majorityNanos(), now);
+            // Without the distance, the round trip would count as the disk's lag.
+            boolean isMeasured = voter.roundTripNanos > 0;
+            if (isMeasured) {
+                voter.disk.observe(raft.durable(), raft.matchIndex(voter.id), voter.roundTripNanos, now);
+            }
+            doAllKeepUp &= isMeasured && voter.isFit && voter.disk.keepsUp(distances.majorityNanos(), now);
         }
         return doAllKeepUp;
     }
