@@ -66,15 +66,22 @@ final class RangeWalk {
 
     /** What is loaded of a response that then goes in parts is wasted, so its beginning predicts its length. */
     private final class Forecast {
+        /** Fewer say too little about the rest. */
+        private static final int KEYS_MIN = 16;
+
         private boolean isMade;
 
         boolean isWhole(long heldBytes) {
-            if (isMade || heldBytes < RangeParts.PART_BYTES) {
-                return heldBytes < RangeParts.WHOLE_BYTES_MAX;
+            if (heldBytes >= RangeParts.WHOLE_BYTES_MAX) {
+                return false;
+            }
+            if (isMade || heldBytes < RangeParts.PART_BYTES || selected < KEYS_MIN) {
+                return true;
             }
             isMade = true;
-            double keys = Math.min(limit(), (double) selected / scanned * keyspace.count(request.range(), at));
-            return keys / selected * heldBytes < RangeParts.WHOLE_BYTES_MAX;
+            double keysThatFit = (double) RangeParts.WHOLE_BYTES_MAX / heldBytes * selected;
+            return limit() < keysThatFit
+                    || (double) selected / scanned * keyspace.count(request.range(), at) < keysThatFit;
         }
     }
 

@@ -111,6 +111,19 @@ final class RangePartsTest {
     }
 
     @Test
+    void oneLongValueDoesNotMakeALongResponse() {
+        kit.done(put("short/0", "v".repeat(RangeParts.PART_BYTES)));
+        for (int i = 1; i < 50; i++) {
+            kit.done(put("short/" + i, ""));
+        }
+        KeyRange folder = new KeyRange(Bytes.utf8("short/"), Bytes.utf8("short0"));
+
+        assertThat(read(new Request.Range(folder, 0, false, RangeOptions.DEFAULT).allowingParts())
+                        .kvs())
+                .hasSize(50);
+    }
+
+    @Test
     void littleOfALongResponseIsLoadedInVain() {
         AtomicLong loadedBytes = new AtomicLong();
         ReadBudget counting = new ReadBudget() {
