@@ -79,7 +79,7 @@ final class DistantMembersIT {
                 KeptLease lease = new KeptLease(cluster);
                 Watchers watchers = Watchers.start(cluster);
                 Load load = Load.start(cluster)) {
-            for (Blow blow : draw(Integer.getInteger("akkad.distant.faults", 5))) {
+            for (Blow blow : draw(Integer.getInteger("akkad.distant.faults", 10))) {
                 boolean ofFirstFollower = random.nextBoolean();
                 Eventually.holds(
                         blow + " strikes while followers commit",
@@ -95,17 +95,18 @@ final class DistantMembersIT {
         }
     }
 
-    /** Each fault occurs once in five, and the leader and a follower take turns. */
+    /** Among every ten blows, each fault strikes the leader once and a follower once. */
     private List<Blow> draw(int count) {
-        List<Fault> deck = Arrays.asList(Fault.values());
-        List<Blow> blows = new ArrayList<>();
-        for (int i = 0; i < count; i++) {
-            if (i % deck.size() == 0) {
-                Collections.shuffle(deck, random);
-            }
-            blows.add(new Blow(deck.get(i % deck.size()), i % 2 == 0));
+        List<Blow> deck = new ArrayList<>();
+        for (Fault fault : Fault.values()) {
+            deck.addAll(List.of(new Blow(fault, true), new Blow(fault, false)));
         }
-        return blows;
+        List<Blow> blows = new ArrayList<>();
+        while (blows.size() < count) {
+            Collections.shuffle(deck, random);
+            blows.addAll(deck);
+        }
+        return blows.subList(0, count);
     }
 
     /** Returns false if the leader had just stopped announcing, as it may on a busy machine. */
@@ -122,6 +123,7 @@ final class DistantMembersIT {
         System.out.printf("%s of %s, while announcing: %s%n", blow, cluster.name(victim), wasAnnouncing);
         load.awaitProgress(WRITES, LIMIT);
         load.spread(); // The victim must not answer from its old state.
+        load.awaitProgress(WRITES, LIMIT);
         switch (blow.fault()) {
             case KILL -> cluster.start(victim);
             case PAUSE -> cluster.member(victim).resume();
