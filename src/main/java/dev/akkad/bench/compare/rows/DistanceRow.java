@@ -27,6 +27,7 @@ public final class DistanceRow {
     /** This is how long akkad distrusts a follower that has stalled, as a new one may. */
     private static final double WARM_UP_SECONDS = 60;
 
+    private static final int MORE_WARM_UP_STEPS = 12;
     private static final double WARM_UP_RATE_FACTOR = 5;
     private static final int MEMBERS = 3;
     private static final List<String> ROLES = List.of("the leader", "a follower");
@@ -67,6 +68,10 @@ public final class DistanceRow {
     private List<Figure> measure() throws IOException, InterruptedException {
         double warmUp = Math.max(0.1, options.number("warmup-seconds", WARM_UP_SECONDS));
         calls(WARM_UP_RATE_FACTOR * rate()).runWithoutErrors(warmUp, Probe.NONE);
+        // A follower that has stalled during the warm-up is distrusted for up to as long again.
+        for (int step = 0; step < MORE_WARM_UP_STEPS && cluster.product().isAkkad() && followersCommit() == 0; step++) {
+            calls(rate()).runWithoutErrors(warmUp / MORE_WARM_UP_STEPS, Probe.NONE);
+        }
         for (Duration roundTrip : ROUND_TRIPS) {
             proxy.setRoundTrip(roundTrip);
             String title = roundTrip.toMillis() + " ms";
@@ -131,10 +136,12 @@ public final class DistanceRow {
     /** This explains a write at a follower that has taken two round trips. */
     private void addWhetherFollowersCommit(String title) throws IOException {
         if (cluster.product().isAkkad()) {
-            String leader = cluster.clientUrls().get(members.getFirst());
-            figures.add(Figure.neutral(
-                    title + ": akkad_followers_commit at the end", Scrape.value(leader, "akkad_followers_commit")));
+            figures.add(Figure.neutral(title + ": akkad_followers_commit at the end", followersCommit()));
         }
+    }
+
+    private double followersCommit() throws IOException {
+        return Scrape.value(cluster.clientUrls().get(members.getFirst()), "akkad_followers_commit");
     }
 
     private double seconds() {
