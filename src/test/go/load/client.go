@@ -19,7 +19,7 @@ const workloadNames = "put, range, srange (serializable), list (all keys), mixed
 	"count (all keys, once), first (the first --keys keys, once), hashkv, snapshot, defragment (each once), " +
 	"grant (a lease), streams (open --total watch streams), members (puts, gets and events at each connection, at --rate), " +
 	"distance (puts, gets, locks, keep-alives and events at each connection, at --rate or one at a time), " +
-	"features (each feature through each interface, on a lone member whose history, leases and users it changes), " +
+	"features (each feature through each interface, on a spare member), " +
 	"config-maps (creates and gets at an API server, at --rate), " +
 	"crowd (--clients return to the first endpoint, which the caller restarts), " +
 	"fan-out (--total puts to --watchers of all keys) or kubernetes (pods and secrets, at an API server)"

@@ -2,14 +2,17 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"regexp"
 	"time"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	"golang.org/x/sys/unix"
 	"google.golang.org/grpc"
+	"google.golang.org/grpc/metadata"
 	"google.golang.org/protobuf/encoding/protojson"
 	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/types/known/emptypb"
@@ -20,6 +23,14 @@ type feature struct {
 	name          string
 	before, timed step
 }
+
+const (
+	// A feature with its preparation may take so many times --timeout.
+	featureTimeouts = 10
+	// A member is at rest when it has used less than a tenth of a processor for longer than etcd gathers writes.
+	restWindow  = 120 * time.Millisecond
+	restWaitMax = 10 * time.Second
+)
 
 type step func(ctx context.Context) error
 
@@ -43,6 +54,8 @@ type tour struct {
 	mark int64
 	// stocked says that the store is as withKeys has left it.
 	stocked bool
+	// token is root's while authentication is on.
+	token string
 	// toolTime is the processor time of the programs that the current feature has run.
 	toolTime time.Duration
 }
@@ -53,10 +66,12 @@ func (l *load) timeFeatures(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("--only: %w", err)
 	}
-	rpc := &tour{load: l, via: "gRPC", send: l.sendByGrpc}
+	rpc := &tour{load: l, via: "gRPC"}
 	gateway := &tour{load: l, via: "gateway", send: l.sendByGateway}
-	tools := &tour{load: l, via: "command line", send: l.sendByGrpc}
+	tools := &tour{load: l, via: "command line"}
+	rpc.send, tools.send = rpc.sendByGrpc, tools.sendByGrpc
 	return steps(
+		l.requireSpareMember,
 		rpc.visit(wanted, rpc.calls(), rpc.streams(), rpc.accounts()),
 		gateway.visit(wanted, gateway.calls(), gateway.pages()),
 		tools.visit(wanted, tools.commands()))(ctx)
@@ -79,16 +94,17 @@ func (t *tour) visit(wanted *regexp.Regexp, lists ...[]feature) step {
 	return steps(all...)
 }
 
-func (t *tour) measureFeature(ctx context.Context, name string, f feature) error {
+func (t *tour) measureFeature(ctx context.Context, name string, f feature) (err error) {
 	// A feature's streams end with it.
-	ctx, cancel := context.WithCancel(ctx)
+	ctx, cancel := context.WithTimeout(ctx, featureTimeouts*t.timeout)
 	defer cancel()
+	defer func() { err = errors.Join(err, t.endAuthentication(context.WithoutCancel(ctx))) }()
 	if f.before != nil {
 		if err := f.before(ctx); err != nil {
 			return err
 		}
 	}
-	spent, err := processorTimeOf(t.pid)
+	spent, err := t.processorTimeAtRest(ctx)
 	if err != nil {
 		return err
 	}
@@ -98,10 +114,28 @@ func (t *tour) measureFeature(ctx context.Context, name string, f feature) error
 		return err
 	}
 	t.figures[name+", ms"] = millis(time.Since(begin))
-	now, err := processorTimeOf(t.pid)
+	now, err := t.processorTimeAtRest(ctx)
 	t.figures[name+", processor ms"] = millis(now - spent + t.toolTime)
 	t.tally.succeededUntimed(1)
 	return err
+}
+
+// processorTimeAtRest lets the member finish what it has put off, so that this counts for the feature that caused it.
+func (t *tour) processorTimeAtRest(ctx context.Context) (time.Duration, error) {
+	// akkad gathers its store's writes for a second, unless an alarm may have changed.
+	disarm := &pb.AlarmRequest{Action: pb.AlarmRequest_DEACTIVATE, MemberID: 1, Alarm: pb.AlarmType_NOSPACE}
+	if err := t.sendByGrpc(ctx, alarmCall, disarm); err != nil {
+		return 0, err
+	}
+	now, err := processorTimeOf(t.pid)
+	for begin := time.Now(); err == nil && time.Since(begin) < restWaitMax; {
+		before := now
+		time.Sleep(restWindow)
+		if now, err = processorTimeOf(t.pid); now-before < restWindow/10 {
+			break
+		}
+	}
+	return now, err
 }
 
 // processorTimeOf reads the clock that clock_getcpuclockid names. Unlike /proc, it counts nanoseconds.
@@ -112,8 +146,11 @@ func processorTimeOf(pid int) (time.Duration, error) {
 }
 
 // sendByGrpc does not decode the response, which would cost the client more than it costs the member.
-func (l *load) sendByGrpc(ctx context.Context, method string, request proto.Message) error {
-	return l.rpc().Invoke(ctx, method, request, &emptypb.Empty{}, grpc.MaxCallRecvMsgSize(responseBytesMax))
+func (t *tour) sendByGrpc(ctx context.Context, method string, request proto.Message) error {
+	if t.token != "" {
+		ctx = metadata.AppendToOutgoingContext(ctx, rpctypes.TokenFieldNameGRPC, t.token)
+	}
+	return t.rpc().Invoke(ctx, method, request, &emptypb.Empty{}, grpc.MaxCallRecvMsgSize(responseBytesMax))
 }
 
 const responseBytesMax = 1 << 30

@@ -7,28 +7,26 @@ import (
 	"go.etcd.io/etcd/api/v3/authpb"
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
-	"google.golang.org/grpc/metadata"
 	"google.golang.org/protobuf/proto"
 )
 
-const (
-	tourRole     = "tour"
-	rootPassword = "tour"
-)
+const tourRole = "tour"
 
-// accounts are the features of authentication. Each leaves it off.
+var rootLogin = &pb.AuthenticateRequest{Name: "root", Password: "tour"}
+
+// accounts are the features of authentication. It is turned off again after each.
 func (t *tour) accounts() []feature {
 	grant := t.repeat(max(1, t.smallCalls()/5), pb.Auth_RoleGrantPermission_FullMethodName, func(n int) proto.Message {
 		return &pb.AuthRoleGrantPermissionRequest{Name: tourRole, Perm: &authpb.Permission{Key: tourKey(n)}}
 	})
-	login := &pb.AuthenticateRequest{Name: "root", Password: rootPassword}
 	return []feature{
 		{"role, grant a permission", t.withNewRole, grant},
 		{"role, get", steps(t.withNewRole, grant),
 			t.oneByOne(50, pb.Auth_RoleGet_FullMethodName, always(&pb.AuthRoleGetRequest{Role: tourRole}))},
-		{"login", t.withRoot, t.asRoot(login, t.oneByOne(3, pb.Auth_Authenticate_FullMethodName, always(login)))},
-		{"put, with a token", steps(t.withNothing, t.withRoot),
-			t.asRoot(login, t.repeat(4*t.smallCalls(), putCall, func(n int) proto.Message { return t.putOf(n, 0) }))},
+		// akkad remembers a password that it has just verified, and etcd does not.
+		{"login, repeated", t.withToken, t.oneByOne(3, pb.Auth_Authenticate_FullMethodName, always(rootLogin))},
+		{"put, with a token", steps(t.withNothing, t.withToken),
+			t.repeat(t.smallCalls(), putCall, func(n int) proto.Message { return t.putOf(n, 0) })},
 	}
 }
 
@@ -40,32 +38,34 @@ func (t *tour) withNewRole(ctx context.Context) error {
 	return err
 }
 
-// withRoot turns authentication on.
-func (t *tour) withRoot(ctx context.Context) error {
+// withToken turns authentication on, and logs in as root.
+func (t *tour) withToken(ctx context.Context) error {
 	conn := t.conns[0]
-	if _, err := conn.UserAdd(ctx, "root", rootPassword); err != nil && !errors.Is(err, rpctypes.ErrUserAlreadyExist) {
+	if _, err := conn.UserAdd(ctx, rootLogin.Name, rootLogin.Password); err != nil {
 		return err
 	}
-	if _, err := conn.UserGrantRole(ctx, "root", "root"); err != nil {
+	if _, err := conn.UserGrantRole(ctx, rootLogin.Name, "root"); err != nil {
 		return err
 	}
-	_, err := conn.AuthEnable(ctx)
+	if _, err := conn.AuthEnable(ctx); err != nil {
+		return err
+	}
+	answer, err := pb.NewAuthClient(t.rpc()).Authenticate(ctx, rootLogin)
+	t.token = answer.GetToken()
 	return err
 }
 
-// asRoot logs in, works with the token, and turns authentication off.
-func (t *tour) asRoot(login *pb.AuthenticateRequest, work step) step {
-	return func(ctx context.Context) error {
-		auth := pb.NewAuthClient(t.rpc())
-		answer, err := auth.Authenticate(ctx, login)
-		if err != nil {
-			return err
-		}
-		ctx = metadata.AppendToOutgoingContext(ctx, rpctypes.TokenFieldNameGRPC, answer.Token)
-		if err := work(ctx); err != nil {
-			return err
-		}
-		_, err = auth.AuthDisable(ctx, &pb.AuthDisableRequest{})
+// endAuthentication undoes withToken, if that has run.
+func (t *tour) endAuthentication(ctx context.Context) error {
+	if t.token == "" {
+		return nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, t.timeout)
+	defer cancel()
+	if err := t.sendByGrpc(ctx, pb.Auth_AuthDisable_FullMethodName, &pb.AuthDisableRequest{}); err != nil {
 		return err
 	}
+	t.token = ""
+	_, err := t.conns[0].UserDelete(ctx, rootLogin.Name)
+	return err
 }

@@ -62,7 +62,7 @@ func (t *tour) reads() []feature {
 	}
 	return []feature{
 		{"get", t.withKeys, t.repeat(small, rangeCall, get)},
-		{"get, one by one", t.withKeys, t.oneByOne(small/4, rangeCall, get)},
+		{"get, one by one", t.withKeys, t.oneByOne(max(1, small/4), rangeCall, get)},
 		{"get, serializable", t.withKeys, t.repeat(small, rangeCall, func(n int) proto.Message {
 			return &pb.RangeRequest{Key: tourKey(n), Serializable: true}
 		})},
@@ -93,7 +93,7 @@ func (t *tour) writes() []feature {
 	}
 	return []feature{
 		{"put", t.withNothing, t.repeat(small, putCall, put)},
-		{"put, one by one", t.withNothing, t.oneByOne(small/4, putCall, put)},
+		{"put, one by one", t.withNothing, t.oneByOne(max(1, small/4), putCall, put)},
 		{"put a megabyte", t.withNothing, t.oneByOne(largeValues, putCall, func(n int) proto.Message { return t.largePutOf(n) })},
 		{"put, with the previous value", t.withOwnKeys, t.repeat(small, putCall, func(n int) proto.Message {
 			return &pb.PutRequest{Key: tourKey(n), Value: []byte(t.newValue()), PrevKv: true}

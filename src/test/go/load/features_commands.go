@@ -7,6 +7,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 )
@@ -15,12 +16,12 @@ import (
 func (t *tour) commands() []feature {
 	snapshot, restored := filepath.Join(t.scratch, "snapshot.db"), filepath.Join(t.scratch, "restored")
 	save := t.runCtl("snapshot", "save", snapshot)
-	saved := steps(t.withKeys, save, func(context.Context) error { return os.RemoveAll(restored) })
+	saved := steps(t.withKeysToCopy, save, func(context.Context) error { return os.RemoveAll(restored) })
 	all := []feature{
 		{"get all keys", t.withKeys, t.runCtl("get", "--prefix", tourPrefix)},
 		{"get all keys, as JSON", t.withKeys, t.runCtl("get", "--prefix", tourPrefix, "-w", "json")},
 		{"get all keys, as fields", t.withKeys, t.runCtl("get", "--prefix", tourPrefix, "-w", "fields")},
-		{"snapshot save", t.withKeys, save},
+		{"snapshot save", t.withKeysToCopy, save},
 		{"snapshot status", saved, t.runTool(t.utl, "snapshot", "status", snapshot)},
 		{"snapshot hashkv", saved, t.runTool(t.utl, "hashkv", snapshot)},
 		{"snapshot restore", saved, t.runTool(t.utl, "snapshot", "restore", snapshot, "--data-dir", restored)},
@@ -45,8 +46,8 @@ func (t *tour) runTool(program string, arguments ...string) step {
 		var complaints strings.Builder
 		tool := exec.CommandContext(ctx, program, arguments...)
 		// The user's own variables could name another cluster, or other flags.
-		tool.Env = []string{"PATH=" + os.Getenv("PATH"), "HOME=" + os.Getenv("HOME"), "JAVA_HOME=" + os.Getenv("JAVA_HOME"),
-			"TMPDIR=" + t.scratch, "AKKAD_NO_BUILD=1"}
+		tool.Env = slices.DeleteFunc(os.Environ(), func(variable string) bool { return strings.HasPrefix(variable, "ETCD") })
+		tool.Env = append(tool.Env, "TMPDIR="+t.scratch, "AKKAD_NO_BUILD=1", "AKKAD_JAVA_OPTS=")
 		tool.Stderr = &complaints
 		if err := tool.Run(); err != nil {
 			return errors.Join(err, fmt.Errorf("%s says: %q", filepath.Base(program), complaints.String()))

@@ -42,6 +42,22 @@ func (t *tour) putsFrom(first, end int, lease int64) *pb.TxnRequest {
 	return txn
 }
 
+// requireSpareMember refuses a store that may be in use, because a tour revokes all leases and compacts all history.
+func (l *load) requireSpareMember(ctx context.Context) error {
+	conn := l.conns[0]
+	members, membersErr := conn.MemberList(ctx)
+	users, usersErr := conn.UserList(ctx)
+	all, allErr := conn.Get(ctx, "", clientv3.WithPrefix(), clientv3.WithCountOnly())
+	own, ownErr := conn.Get(ctx, tourPrefix, clientv3.WithPrefix(), clientv3.WithCountOnly())
+	if err := errors.Join(membersErr, usersErr, allErr, ownErr); err != nil {
+		return err
+	}
+	if len(members.Members) > 1 || len(users.Users) > 0 || all.Count > own.Count {
+		return errors.New("features needs a lone member without users, and without keys outside " + tourPrefix)
+	}
+	return nil
+}
+
 // withNothing leaves no key, no lease and no history.
 func (t *tour) withNothing(ctx context.Context) error {
 	t.stocked = false
@@ -85,6 +101,11 @@ func (t *tour) withKeys(ctx context.Context) error {
 	err := steps(t.withNothing, t.putKeys(t.keys, 0))(ctx)
 	t.stocked = err == nil
 	return err
+}
+
+// withKeysToCopy also leaves no free page, which would lengthen etcd's snapshot.
+func (t *tour) withKeysToCopy(ctx context.Context) error {
+	return steps(t.withKeys, t.defragment)(ctx)
 }
 
 // withOwnKeys is for a feature that changes them.

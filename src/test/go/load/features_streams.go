@@ -51,7 +51,7 @@ func (t *tour) streams() []feature {
 		{"watch the past, with the previous values", steps(t.withHistory, open), catchUp(true)},
 		{"lease keep-alive", t.withLeases(t.smallCalls()), t.keepAlive},
 		{"list all keys, as a stream", t.withKeys, t.streamRange},
-		{"snapshot", t.withKeys, t.snapshot},
+		{"snapshot", t.withKeysToCopy, t.snapshot},
 	}
 }
 

@@ -12,7 +12,7 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * The row features, which times every feature of one member through gRPC, the gateway and the command line. The Go load
+ * The row features, which times the features of one member through gRPC, the gateway and the command line. The Go load
  * has the list of features, and a run through all of them is a tour.
  */
 public final class FeaturesRow {
@@ -25,6 +25,13 @@ public final class FeaturesRow {
     private FeaturesRow() {}
 
     public static void run(Trial trial) throws IOException, InterruptedException {
+        for (Product server : trial.locations().servers()) {
+            if (server.isAkkad()) {
+                // A user's first command would make it in the background, which would disturb the measurement.
+                trial.tool(server.program(), "", List.of("--make-tools-archive"))
+                        .finish();
+            }
+        }
         List<Cluster> clusters = Rounds.startEach(trial, ROW, (server, own) -> Cluster.start(server, 1, own));
         new Rounds(trial, ROW, "young, ", cluster -> tour(trial, cluster)).onceOn("first round", clusters);
         for (Cluster cluster : clusters) {
