@@ -15,6 +15,9 @@ final class Announcer {
     private boolean isWanted;
     private long highest;
 
+    /** Since when announced entries have waited without any commit. */
+    private long waitingSinceTick;
+
     Announcer(Core core) {
         this.core = core;
     }
@@ -51,8 +54,20 @@ final class Announcer {
         if (!isWanted || !isNews || !isReadyForChange || !isMajorityWithAnyVoter()) {
             return false;
         }
+        if (highest <= core.commit()) {
+            waitingSinceTick = core.ticks();
+        }
         highest = durable;
         return true;
+    }
+
+    void onCommit() {
+        waitingSinceTick = core.ticks();
+    }
+
+    /** Whether the followers seem not to store the announced entries, so that reads should not wait for them. */
+    boolean isStuck() {
+        return highest > core.commit() && core.ticks() - waitingSinceTick >= core.settings.electionTicks() / 2;
     }
 
     /** A removed leader's disk does not count. Two voters would qualify, but one slow disk would stall their reads. */

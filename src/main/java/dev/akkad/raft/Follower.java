@@ -151,7 +151,8 @@ final class Follower extends Role {
     }
 
     private void answer(Message fromLeader, long round) {
-        core.out.send(new HeartbeatResponse(core.term(), core.id(), fromLeader.from(), round, core.isLoading()));
+        core.out.send(new HeartbeatResponse(
+                core.term(), core.id(), fromLeader.from(), round, core.isLoading(), core.durability.index()));
     }
 
     @Override

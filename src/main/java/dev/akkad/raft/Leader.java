@@ -288,7 +288,7 @@ final class Leader extends Role {
             return;
         }
         peer.heard(core.ticks());
-        peer.confirmed(response.round());
+        peer.confirmed(response.round(), response.durable());
         peer.loading(response.loading());
         if (response.loading() && transferTo == response.from()) {
             abandonTransfer();
@@ -361,6 +361,7 @@ final class Leader extends Role {
             // A committed voter change alters the quorum for the entries after it.
         }
         if (core.commit() > before) {
+            announcer.onCommit();
             confirmChange();
             replication.broadcast();
             reads.advance();

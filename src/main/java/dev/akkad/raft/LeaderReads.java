@@ -19,6 +19,9 @@ import java.util.function.BooleanSupplier;
  *
  * <p>A round of heartbeats finds such a majority for all reads that arrived before it began. A read that arrives during
  * a round needs a later one, because the responses to this round may predate it.
+ *
+ * <p>The index covers what is announced. If that is stuck, every read takes a round, and the round waits for all
+ * voters. Their durable indexes then show how much of it anybody can have committed.
  */
 final class LeaderReads {
     /** So many requests of one follower wait for a commit. That is more than arrive within a round trip. */
@@ -65,7 +68,7 @@ final class LeaderReads {
      * clients had called, and this leader still is. The request confirms no other reads, because it may be old.
      */
     boolean isConfirmedBy(long asker) {
-        return hasCommittedInTerm.getAsBoolean() && replication.isQuorumWith(asker);
+        return hasCommittedInTerm.getAsBoolean() && !announcer.isStuck() && replication.isQuorumWith(asker);
     }
 
     void onOwnRead(long context) {
@@ -113,10 +116,18 @@ final class LeaderReads {
     }
 
     private void finishRounds() {
-        while (!open.isEmpty() && replication.isRoundConfirmed(open.element().number())) {
-            Round confirmed = open.remove();
-            confirmed.reads().forEach(read -> answer(read, confirmed.index()));
+        while (!open.isEmpty() && isFinished(open.element())) {
+            Round finished = open.remove();
+            long index = finished.index() > core.commit()
+                    ? Math.min(finished.index(), replication.commitMaxBefore(finished.number()))
+                    : finished.index();
+            finished.reads().forEach(read -> answer(read, index));
         }
+    }
+
+    private boolean isFinished(Round oldest) {
+        boolean awaitsAll = announcer.isStuck() && replication.awaitsVoter(oldest.number());
+        return replication.isRoundConfirmed(oldest.number()) && !awaitsAll;
     }
 
     private void answer(Read read, long index) {

@@ -69,15 +69,19 @@ public sealed interface Message {
     /** Asserts leadership. {@code round} is the leader's latest read round; a response confirms that round. */
     record Heartbeat(long term, long from, long to, long commit, long round) implements Message {}
 
-    /** @param loading the sender is loading its store and takes no leadership; it answers {@link TimeoutNow} so too */
+    /**
+     * @param loading the sender is loading its store and takes no leadership; it answers {@link TimeoutNow} so too
+     * @param durable the sender's durable index, beyond which it has committed nothing by itself; 0 if it does not say
+     */
     record HeartbeatResponse(
             long term,
             long from,
             long to,
             long round,
-            @LaterField boolean loading) implements Message {
+            @LaterField boolean loading,
+            @LaterField long durable) implements Message {
         public HeartbeatResponse(long term, long from, long to, long round) {
-            this(term, from, to, round, false);
+            this(term, from, to, round, false, 0);
         }
     }
 

@@ -24,6 +24,7 @@ final class Progress {
     private long commitSent;
     private long announcedSent;
     private long confirmedRound;
+    private long durableInRound;
     private long heardTick;
     private boolean isLoading;
     private long sentTick;
@@ -158,8 +159,17 @@ final class Progress {
         return nowTicks - sentTick >= heartbeatTicks;
     }
 
-    void confirmed(long round) {
-        confirmedRound = Math.max(confirmedRound, round);
+    /** @param durable is 0 if the peer does not say */
+    void confirmed(long round, long durable) {
+        if (round >= confirmedRound) {
+            confirmedRound = round;
+            durableInRound = durable;
+        }
+    }
+
+    /** The most that it can have committed by itself when that round began. Without its word, there is no limit. */
+    long commitMaxBefore(long round) {
+        return confirmedRound >= round && durableInRound > 0 ? durableInRound : Long.MAX_VALUE;
     }
 
     long confirmedRound() {

@@ -17,6 +17,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.LongToIntFunction;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -217,6 +218,20 @@ final class Replication {
 
     boolean isRoundConfirmed(long round) {
         return isQuorum(peer -> peer.confirmedRound() >= round);
+    }
+
+    /** Whether a voter that answers heartbeats has yet to confirm that round. */
+    boolean awaitsVoter(long round) {
+        return otherVoters().anyMatch(peer -> peer.confirmedRound() < round && answers(peer));
+    }
+
+    /** The most that any member can have committed when that round began. */
+    long commitMaxBefore(long round) {
+        return otherVoters().mapToLong(peer -> peer.commitMaxBefore(round)).reduce(core.commit(), Math::max);
+    }
+
+    private Stream<Progress> otherVoters() {
+        return core.membership().voters().stream().filter(id -> id != core.id()).map(peers::get);
     }
 
     /** Whether this leader and {@code member} are a quorum. Each counts only if it is a voter. */

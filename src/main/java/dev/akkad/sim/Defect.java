@@ -264,7 +264,11 @@ public enum Defect {
     ANNOUNCES_TO_SLOW_DISK(LIVENESS, Scenario.STOPPED_DISKS),
     ANNOUNCES_TO_FULL_DISK(LIVENESS, Scenario.STOPPED_DISKS),
     SLIGHT_GAIN_MOVES_LEADER(LIVENESS, Scenario.FAR_LEADER),
-    DISTANCE_BEATS_PRIORITY(LIVENESS, Scenario.FAR_PRIORITY);
+    DISTANCE_BEATS_PRIORITY(LIVENESS, Scenario.FAR_PRIORITY),
+    ANNOUNCEMENT_NEVER_STUCK(LIVENESS, Scenario.LOST_ENTRIES),
+    ROUND_LEAVES_VOTER_OUT(LIVENESS, Scenario.LOST_ENTRIES),
+    READ_MISSES_DURABLE(SAFETY, Scenario.LOST_ENTRIES),
+    READ_TRUSTS_OLD_DURABLE(SAFETY, Scenario.LOST_ENTRIES);
 
     /** Per thread, because each thread of a sweep runs a simulation of its own. */
     private static final ThreadLocal<@Nullable Defect> ON = new ThreadLocal<>();

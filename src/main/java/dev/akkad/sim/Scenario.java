@@ -391,6 +391,8 @@ public enum Scenario {
     DISCARDED_INDEX(Script.DISCARDED_INDEX.setting() + ALWAYS),
     /** A revocation replaces an announced entry, and the former leader leads again. */
     REPLACED_SCAN(Script.REPLACED_SCAN.setting() + ALWAYS),
+    /** The network loses announced entries and passes heartbeats, at first for both followers and then for one. */
+    LOST_ENTRIES(Script.LOST_ENTRIES.setting() + ALWAYS),
     /** Followers commit by themselves while their acknowledgements are slow, and one may be of an older release. */
     FOLLOWERS_COMMIT("announcing=3 older-member=0|1 link-mean-micros=10000 clog=120 keys=1 clients=12 think-millis=5"),
     /** Followers commit by themselves while disks stall, and leaders crash and are cut off. */

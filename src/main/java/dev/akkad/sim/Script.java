@@ -114,7 +114,8 @@ enum Script {
     DISCARDED_INDEX(AnnouncementScripts::discardWhatAReadAwaits),
     ANNOUNCED_TAIL(AnnouncementScripts::announceToAStaleTail),
     ANNOUNCED_AHEAD(SlowDiskScripts::announceToAStalledDisk),
-    REPLACED_SCAN(AnnouncementScripts::replaceWhatAKeepAliveHasSeen);
+    REPLACED_SCAN(AnnouncementScripts::replaceWhatAKeepAliveHasSeen),
+    LOST_ENTRIES(AnnouncementScripts::readPastLostEntries);
 
     private static final int CREDIT = 1 << 20;
     private static final Duration SECOND = Duration.ofSeconds(1);

@@ -4,6 +4,7 @@ import static dev.akkad.raft.Cores.receive;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.raft.Message.AppendResponse;
+import dev.akkad.raft.Message.HeartbeatResponse;
 import dev.akkad.raft.Message.ReadIndexRequest;
 import dev.akkad.raft.Message.ReadIndexResponse;
 import dev.akkad.raft.Step.ReadReady;
@@ -96,6 +97,30 @@ final class AnnouncementTest {
                 .hasSize(LeaderReads.HELD_MAX)
                 .startsWith(new ReadIndexResponse(1, 1, 3, 1, 2, 0))
                 .endsWith(new ReadIndexResponse(1, 1, 3, newest, 2, 0));
+    }
+
+    @Test
+    void aReadPassesAStuckAnnouncementOnlyIfBothFollowersSayThatTheyLackIt() {
+        cluster.dropAll(Message.AppendRequest.class::isInstance).propose(1, "a").settle();
+        for (int tick = 0; tick < Cores.ELECTION_TICKS / 2; tick++) {
+            cluster.step(1, Input.Tick.INSTANCE);
+        }
+        cluster.settle();
+
+        assertThat(indexAfterRound(1, 1, 1)).isEqualTo(1);
+        assertThat(indexAfterRound(2, 1, 2)).isEqualTo(2);
+        assertThat(indexAfterRound(3, 0, 1)).as("0.3.0 does not say").isEqualTo(2);
+    }
+
+    private long indexAfterRound(long round, long durableAtSecond, long durableAtThird) {
+        cluster.read(1, round);
+        assertThat(cluster.step(1, receive(new HeartbeatResponse(1, 2, 1, round, false, durableAtSecond)))
+                        .reads())
+                .isEmpty();
+        return cluster.step(1, receive(new HeartbeatResponse(1, 3, 1, round, false, durableAtThird)))
+                .reads()
+                .getFirst()
+                .index();
     }
 
     @Test

@@ -364,7 +364,7 @@ final class ReplicationPaperTest {
         Step step = follower.step(receive(new Heartbeat(1, 1, 2, 9, 4)));
 
         assertThat(follower.committed()).isZero();
-        assertThat(step.messages()).containsExactly(new HeartbeatResponse(1, 2, 1, 4));
+        assertThat(step.messages()).containsExactly(new HeartbeatResponse(1, 2, 1, 4, false, 1));
     }
 
     /** Paper 8: "if the client's first choice is not the leader" the request is passed on. */

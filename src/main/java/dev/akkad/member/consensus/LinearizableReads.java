@@ -21,7 +21,7 @@ final class LinearizableReads {
     private final ReadRounds rounds;
     private final Runnable wakeKeyspace;
     private final LeaderProofs proofs = new LeaderProofs();
-    private final AnnouncedReads announced = new AnnouncedReads();
+    private final AnnouncedReads announced;
 
     /** @param wakeKeyspace is run when reads have begun to wait for the state machine */
     LinearizableReads(
@@ -35,6 +35,8 @@ final class LinearizableReads {
         this.inFlight = inFlight;
         this.rounds = rounds;
         this.wakeKeyspace = wakeKeyspace;
+        this.announced = new AnnouncedReads(
+                env.clock(), env.settings().timing().electionTimeout().dividedBy(2));
     }
 
     /** Begins a round for the reads that wait; null = none needs one, or no leader is known. */

@@ -30,6 +30,8 @@ final class OlderRelease {
             case Message.AppendRequest m ->
                 new Message.AppendRequest(
                         m.term(), m.from(), m.to(), m.prevIndex(), m.prevTerm(), m.commit(), m.entries());
+            case Message.HeartbeatResponse m ->
+                new Message.HeartbeatResponse(m.term(), m.from(), m.to(), m.round(), m.loading(), 0);
             case Message.ReadIndexRequest m ->
                 new Message.ReadIndexRequest(m.term(), m.from(), m.to(), m.context(), false);
             case Message.ReadIndexResponse m ->

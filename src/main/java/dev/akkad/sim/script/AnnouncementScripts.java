@@ -16,6 +16,7 @@ import dev.akkad.sim.world.SimMember;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 
 /** The {@code Script}s about entries that a leader of three has announced, and has not committed itself. */
 public final class AnnouncementScripts {
@@ -82,6 +83,39 @@ public final class AnnouncementScripts {
                 stage.world.electionTimeout().multipliedBy(6),
                 () -> reads.stream().noneMatch(List::isEmpty));
         reads.forEach(stage::response);
+    }
+
+    /** Reads pass an announced entry that no follower has, but not one that a follower may have committed. */
+    public static void readPastLostEntries(Stage stage) {
+        Duration patience = stage.world.electionTimeout().multipliedBy(2);
+        announceLostEntries(stage);
+        List<List<Outcome>> reads = stage.world.members().stream()
+                .map(member -> stage.send(member, MemberAccess::linearize))
+                .toList();
+        stage.await(
+                "reads pass the lost entries", patience, () -> reads.stream().noneMatch(List::isEmpty));
+        reads.forEach(stage::response);
+        stage.world.network().mend();
+        stage.ask(stage.leader(), Stage.put("k", 1, 0));
+        stage.pass(stage.world.electionTimeout());
+
+        SimMember committer = stage.followers().getFirst();
+        Predicate<Message> hidesTheCommit = message -> message instanceof Message.AppendResponse
+                || message instanceof Message.AppendRequest && message.to() != committer.id();
+        Predicate<Message> isItsReport =
+                message -> message instanceof Message.HeartbeatResponse && message.from() == committer.id();
+        stage.world.network().lose(inRaft(hidesTheCommit.or(isItsReport)));
+        stage.ask(committer, Stage.put("k", 2, 0));
+        expectReadToWait(stage, "a read waits for what a silent follower may have committed", patience);
+        stage.world.network().lose(inRaft(hidesTheCommit));
+        expectReadToWait(stage, "a read waits for what a follower has on its disk", patience);
+        stage.world.network().mend();
+    }
+
+    private static void expectReadToWait(Stage stage, String rule, Duration time) {
+        List<Outcome> read = stage.send(stage.leader(), MemberAccess::linearize);
+        stage.pass(time);
+        stage.expect(rule, read.stream().noneMatch(Outcome.Done.class::isInstance));
     }
 
     /** A revocation replaces an entry that the leader has looked at. It leads again before it has applied that. */

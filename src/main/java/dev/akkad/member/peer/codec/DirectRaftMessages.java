@@ -16,7 +16,7 @@ final class DirectRaftMessages {
         } else if (message instanceof Message.Heartbeat m) {
             begin(out, "beat", m).number(m.commit()).number(m.round());
         } else if (message instanceof Message.HeartbeatResponse m) {
-            begin(out, "beaten", m).number(m.round()).bool(m.loading());
+            begin(out, "beaten", m).number(m.round()).bool(m.loading()).number(m.durable());
         } else if (message instanceof Message.ForwardedProposal m) {
             begin(out, "forward", m).list(m.kinds(), (list, kind) -> list.number(RaftValues.code(kind)));
             out.list(m.payloads(), CborWriter::bytes);
@@ -66,7 +66,8 @@ final class DirectRaftMessages {
             case "appended" ->
                 new Message.AppendResponse(term, from, to, in.bool(), in.number(), in.number(), in.number());
             case "beat" -> new Message.Heartbeat(term, from, to, in.number(), in.number());
-            case "beaten" -> new Message.HeartbeatResponse(term, from, to, in.number(), in.laterBool());
+            case "beaten" ->
+                new Message.HeartbeatResponse(term, from, to, in.number(), in.laterBool(), in.laterNumber());
             case "forward" ->
                 new Message.ForwardedProposal(
                         term, from, to, in.list(RaftValues::readKind), in.list(CborReader::slice));

@@ -52,7 +52,9 @@ class PeerCodecTest {
                 new Message.AppendResponse(2, 3, 1, false, 100, 90, 1),
                 "9f64726166749f819f68617070656e6465649f020301f41864185a01ffffffff");
         raft(new Message.Heartbeat(2, 1, 3, 99, 5), "9f64726166749f819f64626561749f020103186305ffffffff");
-        raft(new Message.HeartbeatResponse(2, 3, 1, 5, true), "9f64726166749f819f6662656174656e9f02030105f5ffffffff");
+        raft(
+                new Message.HeartbeatResponse(2, 3, 1, 5, true, 9),
+                "9f64726166749f819f6662656174656e9f02030105f509ffffffff");
         raft(
                 new Message.InstallSnapshot(2, 1, 3, 80, 1, new Membership(ids(1L, 3L), ids(4L))),
                 "9f64726166749f819f67696e7374616c6c9f0201031850019f8201038104ffffffffff");
@@ -288,7 +290,7 @@ class PeerCodecTest {
         assertThat(PeerCodec.decode(bytes("9f64726166749f819f68707265566f7465649f020301f5ffffffff")))
                 .isEqualTo(new PeerMessage.RaftBatch(List.of(new Message.PreVoteResponse(2, 3, 1, true, false)), 0));
         assertThat(PeerCodec.decode(bytes("9f64726166749f819f6662656174656e9f02030105ffffffff")))
-                .isEqualTo(new PeerMessage.RaftBatch(List.of(new Message.HeartbeatResponse(2, 3, 1, 5, false)), 0));
+                .isEqualTo(new PeerMessage.RaftBatch(List.of(new Message.HeartbeatResponse(2, 3, 1, 5)), 0));
         assertThat(PeerCodec.decode(bytes("9f656368756e6b9f18500100f5204200ff80ffff")))
                 .isEqualTo(new PeerMessage.SnapshotChunk(80, 1, 0, true, -1, Bytes.of(0, 0xff), List.of(), 0, 0));
         assertThat(PeerCodec.decode(bytes("9f686368756e6b41636b9f185001f4ffff")))
