@@ -55,7 +55,8 @@ type tour struct {
 	// stocked says that the store is as withKeys has left it.
 	stocked bool
 	// token is root's while authentication is on.
-	token string
+	token    string
+	isAuthOn bool
 	// toolTime is the processor time of the programs that the current feature has run.
 	toolTime time.Duration
 }
@@ -74,7 +75,8 @@ func (l *load) timeFeatures(ctx context.Context) error {
 		l.requireSpareMember,
 		rpc.visit(wanted, rpc.calls(), rpc.streams(), rpc.accounts()),
 		gateway.visit(wanted, gateway.calls(), gateway.pages()),
-		tools.visit(wanted, tools.commands()))(ctx)
+		tools.visit(wanted, tools.commands()),
+		rpc.withNothing)(ctx)
 }
 
 func (t *tour) visit(wanted *regexp.Regexp, lists ...[]feature) step {

@@ -50,6 +50,11 @@ func (t *tour) withToken(ctx context.Context) error {
 	if _, err := conn.AuthEnable(ctx); err != nil {
 		return err
 	}
+	t.isAuthOn = true
+	return t.logIn(ctx)
+}
+
+func (t *tour) logIn(ctx context.Context) error {
 	answer, err := pb.NewAuthClient(t.rpc()).Authenticate(ctx, rootLogin)
 	t.token = answer.GetToken()
 	return err
@@ -57,15 +62,18 @@ func (t *tour) withToken(ctx context.Context) error {
 
 // endAuthentication undoes withToken, if that has run.
 func (t *tour) endAuthentication(ctx context.Context) error {
-	if t.token == "" {
+	if !t.isAuthOn {
 		return nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, t.timeout)
 	defer cancel()
+	if err := t.logIn(ctx); err != nil {
+		return err
+	}
 	if err := t.sendByGrpc(ctx, pb.Auth_AuthDisable_FullMethodName, &pb.AuthDisableRequest{}); err != nil {
 		return err
 	}
-	t.token = ""
+	t.token, t.isAuthOn = "", false
 	_, err := t.conns[0].UserDelete(ctx, rootLogin.Name)
 	return err
 }

@@ -49,11 +49,12 @@ func (l *load) requireSpareMember(ctx context.Context) error {
 	users, usersErr := conn.UserList(ctx)
 	all, allErr := conn.Get(ctx, "", clientv3.WithPrefix(), clientv3.WithCountOnly())
 	own, ownErr := conn.Get(ctx, tourPrefix, clientv3.WithPrefix(), clientv3.WithCountOnly())
-	if err := errors.Join(membersErr, usersErr, allErr, ownErr); err != nil {
+	leases, leasesErr := conn.Leases(ctx)
+	if err := errors.Join(membersErr, usersErr, allErr, ownErr, leasesErr); err != nil {
 		return err
 	}
-	if len(members.Members) > 1 || len(users.Users) > 0 || all.Count > own.Count {
-		return errors.New("features needs a lone member without users, and without keys outside " + tourPrefix)
+	if len(members.Members) > 1 || len(users.Users) > 0 || len(leases.Leases) > 0 || all.Count > own.Count {
+		return errors.New("features needs a lone member without users and leases, and without keys outside " + tourPrefix)
 	}
 	return nil
 }
