@@ -6,7 +6,8 @@ package dev.akkad.raft;
  * commits it in {@code LogReceiver.commitAnnounced}.
  *
  * <p>An announcement cannot be withdrawn. From then on some follower may have committed that index, so every read of
- * this term must cover it, and waits until a follower has written it.
+ * this term must cover it, and waits until a follower has written it. If none does, the announcement is stuck, and
+ * {@link LeaderReads} asks the followers how much they can have committed.
  */
 final class Announcer {
     private static final int VOTERS = 3;

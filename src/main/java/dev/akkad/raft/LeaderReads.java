@@ -66,6 +66,7 @@ final class LeaderReads {
     /**
      * Whether a request that {@code asker} sent in this term needs no round. The asker was in this term after its own
      * clients had called, and this leader still is. The request confirms no other reads, because it may be old.
+     * A stuck announcement needs a round all the same, which brings the followers' durable indexes.
      */
     boolean isConfirmedBy(long asker) {
         return hasCommittedInTerm.getAsBoolean() && !announcer.isStuck() && replication.isQuorumWith(asker);

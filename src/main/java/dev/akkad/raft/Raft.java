@@ -120,7 +120,7 @@ public final class Raft {
         return core.role() instanceof Leader leader ? leader.reads().index() : core.commit();
     }
 
-    /** Whether a request that {@code asker} has sent in {@code term} confirms this member as the leader by itself. */
+    /** Whether a request that {@code asker} has sent in {@code term} needs no round to confirm this leader. */
     public boolean isConfirmedBy(long asker, long term) {
         return term == core.term()
                 && core.role() instanceof Leader leader

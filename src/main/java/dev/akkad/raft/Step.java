@@ -25,8 +25,8 @@ public record Step(
     /**
      * The read with {@code context} is linearizable once {@code index} is applied.
      *
-     * @param committed how much of that the leader had committed. The rest is only announced, and the log may never get
-     *     that far after a change of term. The caller must then ask again.
+     * @param committed how much of that the leader had committed. The rest is only announced, and may never be
+     *     committed. So the caller must ask again after a change of term, or when nothing is committed for long.
      */
     public record ReadReady(long context, long index, long committed) {
         public ReadReady(long context, long index) {

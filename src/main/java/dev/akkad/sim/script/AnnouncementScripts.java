@@ -88,6 +88,8 @@ public final class AnnouncementScripts {
     /** Reads pass an announced entry that no follower has, but not one that a follower may have committed. */
     public static void readPastLostEntries(Stage stage) {
         Duration patience = stage.world.electionTimeout().multipliedBy(2);
+        stage.ask(stage.leader(), new Request.LeaseGrant(1, 600));
+        stage.ask(stage.leader(), new Request.LeaseGrant(2, 600));
         announceLostEntries(stage);
         List<List<Outcome>> reads = stage.world.members().stream()
                 .map(member -> stage.send(member, MemberAccess::linearize))
@@ -105,11 +107,16 @@ public final class AnnouncementScripts {
         Predicate<Message> isItsReport =
                 message -> message instanceof Message.HeartbeatResponse && message.from() == committer.id();
         stage.world.network().lose(inRaft(hidesTheCommit.or(isItsReport)));
-        stage.ask(committer, Stage.put("k", 2, 0));
+        stage.ask(committer, new Request.LeaseRevoke(1));
         expectReadToWait(stage, "a read waits for what a silent follower may have committed", patience);
+        List<Outcome> ofRevoked = stage.send(stage.leader(), (node, reply) -> node.keepAlive(1, reply));
+        List<Outcome> ofOther = stage.send(stage.leader(), (node, reply) -> node.keepAlive(2, reply));
+        stage.await("a keep-alive waits for no silent follower", MOMENT, () -> !ofOther.isEmpty());
+        stage.expect("that lease is renewed", isRenewed(stage, ofOther));
         stage.world.network().lose(inRaft(hidesTheCommit));
         expectReadToWait(stage, "a read waits for what a follower has on its disk", patience);
         stage.world.network().mend();
+        stage.expect("a lease that the follower has revoked is not renewed", !isRenewed(stage, ofRevoked));
     }
 
     private static void expectReadToWait(Stage stage, String rule, Duration time) {
