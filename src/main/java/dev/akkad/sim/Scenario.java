@@ -385,6 +385,8 @@ public enum Scenario {
     ANNOUNCED_AHEAD(Script.ANNOUNCED_AHEAD.setting() + ALWAYS + " tick-millis=100"),
     /** A forwarded keep-alive arrives after its sender has elected another leader. */
     OLD_KEEP_ALIVE(Script.OLD_KEEP_ALIVE.setting() + ALWAYS),
+    /** The answers to a round of heartbeats arrive after their senders have elected another leader. */
+    OLD_ROUND(Script.OLD_ROUND.setting() + ALWAYS),
     /** A follower commits a revocation, and authentication, before the leader knows. */
     UNHEARD_COMMIT(Script.UNHEARD_COMMIT.setting() + ALWAYS),
     /** Reads wait for an announced entry, which the next leader discards. */

@@ -115,7 +115,8 @@ enum Script {
     ANNOUNCED_TAIL(AnnouncementScripts::announceToAStaleTail),
     ANNOUNCED_AHEAD(SlowDiskScripts::announceToAStalledDisk),
     REPLACED_SCAN(AnnouncementScripts::replaceWhatAKeepAliveHasSeen),
-    LOST_ENTRIES(AnnouncementScripts::readPastLostEntries);
+    LOST_ENTRIES(AnnouncementScripts::readPastLostEntries),
+    OLD_ROUND(AskerScripts::delayARound);
 
     private static final int CREDIT = 1 << 20;
     private static final Duration SECOND = Duration.ofSeconds(1);

@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** The {@code Script}s in which the follower that asks is not enough to confirm its leader. */
+/** The {@code Script}s in which what a leader hears is not enough to confirm it. */
 public final class AskerScripts {
     private static final Duration MOMENT = Duration.ofMillis(50);
 
@@ -99,6 +99,29 @@ public final class AskerScripts {
         stage.expect("the deposed leader has not noticed", deposed.leads());
         expectNoSuccess(stage, "an old keep-alive confirms no other read", read);
         expectNoSuccess(stage, "no renewal follows the successor's election", renewal);
+    }
+
+    /** The answers to a round of heartbeats reach their leader only after its successor has written. */
+    public static void delayARound(Stage stage) {
+        Network network = stage.world.network();
+        SimMember deposed = stage.leader();
+        List<SimMember> others = stage.followers();
+        long term = deposed.node().status().raft().term();
+        network.lose(inRaft(message -> message.to() == deposed.id() && message.term() > term));
+        others.forEach(other -> network.clog(other.id(), deposed.id()));
+        stage.send(deposed, MemberAccess::linearize);
+        stage.pass(MOMENT);
+        stage.world.loop().pause(deposed.host());
+        stage.await("the others elect a leader", () -> others.stream().anyMatch(SimMember::leads));
+        stage.ask(others.getFirst(), Stage.put("k", 1, 0));
+
+        stage.world.loop().resume(deposed.host());
+        List<Outcome> read = stage.send(deposed, MemberAccess::linearize);
+        stage.pass(MOMENT);
+        others.forEach(other -> network.unclog(other.id(), deposed.id()));
+
+        stage.expect("the deposed leader has not noticed", deposed.leads());
+        expectNoSuccess(stage, "an old round confirms no later read", read);
     }
 
     private static void expectNoSuccess(Stage stage, String rule, List<Outcome> answer) {
