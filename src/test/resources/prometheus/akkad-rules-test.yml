@@ -32,3 +32,17 @@ tests:
         eval_time: 6m
         exp_samples:
           - {labels: '{namespace="unwell", alertname="PairHasNoFailover"}', value: 1}
+  - name: a tenant is named where the scrape may see it
+    interval: 1m
+    input_series:
+      - {series: 'akkad_tenants_near_limit{job="akkad", instance="named"}', values: 1x10}
+      - {series: 'akkad_tenant_near_limit{job="akkad", instance="named", tenant="full"}', values: 1x10}
+      - {series: 'akkad_tenant_near_limit{job="akkad", instance="named", tenant="roomy"}', values: 0x10}
+      - {series: 'akkad_tenants_near_limit{job="akkad", instance="nameless"}', values: 1x10}
+      - {series: 'akkad_tenants_near_limit{job="akkad", instance="well"}', values: 0x10}
+    promql_expr_test:
+      - expr: count by (instance, tenant) (ALERTS{alertname="TenantNearLimit", alertstate="firing"})
+        eval_time: 6m
+        exp_samples:
+          - {labels: '{instance="named", tenant="full"}', value: 1}
+          - {labels: '{instance="nameless"}', value: 1}

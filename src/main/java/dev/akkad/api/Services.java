@@ -43,6 +43,8 @@ import dev.akkad.api.service.ObserveCall;
 import dev.akkad.api.service.RangeStreamCall;
 import dev.akkad.api.service.SnapshotCall;
 import dev.akkad.api.service.StandbyCalls;
+import dev.akkad.api.service.TenantCalls;
+import dev.akkad.api.service.UsageCalls;
 import dev.akkad.api.service.VerdictCalls;
 import dev.akkad.api.service.WatchCall;
 import java.util.HashMap;
@@ -120,6 +122,10 @@ public final class Services {
         return Map.ofEntries(
                 unaryOnAny("clientspb.Clients/Top", ADMINISTRATION, ClientCalls::top),
                 unaryOnAny("clientspb.Clients/Audit", ADMINISTRATION, ClientCalls::audit),
+                unary("tenantpb.Tenants/Change", ADMINISTRATION, TenantCalls::change),
+                unary("tenantpb.Tenants/List", ADMINISTRATION, TenantCalls::list),
+                unaryOnAny("tenantpb.Usage/Prefixes", ADMINISTRATION, UsageCalls::prefixes),
+                unary("tenantpb.Usage/LeaseOwners", ADMINISTRATION, UsageCalls::leaseOwners),
                 unaryOnAny("standbypb.Standby/Status", ADMINISTRATION, StandbyCalls::status),
                 unary("standbypb.Standby/Change", ADMINISTRATION, StandbyCalls::change),
                 unaryOnAny("verdictpb.Verdict/Get", ADMINISTRATION, VerdictCalls::get),

@@ -12,6 +12,15 @@ public final class BigEndian {
         return (long) intAt(bytes, at) << Integer.SIZE | intAt(bytes, at + Integer.BYTES) & 0xffff_ffffL;
     }
 
+    /** Reads a number of any length up to eight bytes. */
+    public static long number(Bytes bytes) {
+        long number = 0;
+        for (int i = 0; i < bytes.length(); i++) {
+            number = number << Byte.SIZE | bytes.at(i);
+        }
+        return number;
+    }
+
     public static void putLong(byte[] bytes, int at, long number) {
         for (int i = 0; i < Long.BYTES; i++) {
             bytes[at + i] = (byte) (number >>> (56 - 8 * i));

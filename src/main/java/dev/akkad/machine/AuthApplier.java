@@ -5,6 +5,7 @@ import dev.akkad.base.Bytes;
 import dev.akkad.machine.auth.Accounts;
 import dev.akkad.machine.auth.Permission;
 import dev.akkad.machine.auth.Role;
+import dev.akkad.machine.auth.Tenant;
 import dev.akkad.machine.auth.User;
 import dev.akkad.machine.mvcc.Keyspace;
 import dev.akkad.machine.request.AuthRequest;
@@ -14,13 +15,16 @@ import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
 import dev.akkad.machine.storage.HashedStore;
 import dev.akkad.machine.storage.MachineStore.Bucket;
+import dev.akkad.machine.tenant.TenantRules;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies changes of users and roles and stores them in etcd's format. One writer; any thread may read
+ * Applies changes of users, roles and tenants, and stores them in etcd's buckets. One writer; any thread may read
  * {@link #accounts}. A record and the auth revision are staged in the same batch as the applied index.
  */
 final class AuthApplier {
@@ -44,13 +48,18 @@ final class AuthApplier {
         store.scan(Bucket.AUTH_USERS, (name, encoded) -> users.add(User.decode(encoded)));
         List<Role> roles = new ArrayList<>();
         store.scan(Bucket.AUTH_ROLES, (name, encoded) -> roles.add(Role.decode(encoded)));
+        List<Tenant> tenants = new ArrayList<>();
+        store.scan(
+                Bucket.AUTH,
+                (key, encoded) -> !key.startsWith(Tenant.KEY_PREFIX) || tenants.add(Tenant.decode(encoded)));
         Bytes enabled = store.get(Bucket.AUTH, ENABLED);
         Bytes revision = store.get(Bucket.AUTH, REVISION);
         return Accounts.of(
-                enabled != null && enabled.equals(Bytes.of(1)),
-                revision == null ? Accounts.FIRST_REVISION : number(revision),
-                users,
-                roles);
+                        enabled != null && enabled.equals(Bytes.of(1)),
+                        revision == null ? Accounts.FIRST_REVISION : BigEndian.number(revision),
+                        users,
+                        roles)
+                .withTenants(tenants);
     }
 
     Accounts accounts() {
@@ -76,6 +85,7 @@ final class AuthApplier {
             case AuthRequest.RoleDelete request -> roleDelete(request);
             case AuthRequest.RoleGrantPermission request -> roleGrantPermission(request);
             case AuthRequest.RoleRevokePermission request -> roleRevokePermission(request);
+            case AuthRequest.TenantChange request -> tenantChange(request);
         };
     }
 
@@ -102,6 +112,8 @@ final class AuthApplier {
             }
         }
         accounts.roleNames().forEach(name -> store.delete(Bucket.AUTH_ROLES, Bytes.utf8(name)));
+        accounts.tenants().forEach(tenant -> store.delete(Bucket.AUTH, tenant.key()));
+        source.tenants().forEach(this::stored);
         source.users().forEach(this::stored);
         source.roles().forEach(role -> store.put(Bucket.AUTH_ROLES, Bytes.utf8(role.name()), role.encode()));
         store.put(Bucket.AUTH, ENABLED, Bytes.of(source.isEnabled() ? 1 : 0));
@@ -173,6 +185,7 @@ final class AuthApplier {
         }
         store.delete(Bucket.AUTH_USERS, Bytes.utf8(request.name()));
         changes.add(new AuthChange.TokensRevoked(request.name()));
+        disown(request.name(), tenant -> tenant.owning(false, tenant.hasRole()));
         return changed(accounts.withoutUser(request.name()));
     }
 
@@ -238,6 +251,7 @@ final class AuthApplier {
                 stored(user.revoked(request.name()));
             }
         }
+        disown(request.name(), tenant -> tenant.owning(tenant.hasUser(), false));
         return changed(accounts.withoutRole(request.name()));
     }
 
@@ -259,7 +273,74 @@ final class AuthApplier {
         return less.equals(role) ? refused(EtcdError.PERMISSION_NOT_GRANTED) : saved(less);
     }
 
+    // Tenants.
+
+    private Outcome tenantChange(AuthRequest.TenantChange change) {
+        EtcdError error = TenantRules.refusal(accounts, change);
+        if (error != null) {
+            return refused(error);
+        }
+        return switch (change) {
+            case AuthRequest.TenantAdd add -> tenantAdd(TenantRules.added(accounts, add));
+            case AuthRequest.TenantUpdate update -> {
+                Tenant known = Objects.requireNonNull(accounts.tenant(update.name()));
+                yield saved(known.withLimits(known.limits().changedBy(update.limits())));
+            }
+            case AuthRequest.TenantRemove remove ->
+                tenantRemove(Objects.requireNonNull(accounts.tenant(remove.name())));
+        };
+    }
+
+    /** Its user has no password yet, and can get one, unlike a user that is added without. */
+    private Outcome tenantAdd(Tenant tenant) {
+        String name = tenant.name();
+        boolean lacksRole = tenant.hasRole() && accounts.role(name) == null;
+        boolean lacksUser = tenant.hasUser() && accounts.user(name) == null;
+        if (lacksRole) {
+            Bytes prefix = tenant.prefix();
+            saved(new Role(name, List.of(new Permission(Permission.Type.READWRITE, prefix, prefix.prefixEnd()))));
+        }
+        if (lacksUser) {
+            saved(new User(name, Bytes.EMPTY, List.of(), false));
+        }
+        if (lacksRole || lacksUser) {
+            userGrantRole(new AuthRequest.UserGrantRole(name, name));
+        }
+        return saved(tenant);
+    }
+
+    private Outcome tenantRemove(Tenant tenant) {
+        if (tenant.hasUser()) {
+            userDelete(new AuthRequest.UserDelete(tenant.name()));
+        }
+        if (tenant.hasRole()) {
+            roleDelete(new AuthRequest.RoleDelete(tenant.name()));
+        }
+        store.delete(Bucket.AUTH, tenant.key());
+        return changed(accounts.withTenants(accounts.tenants().stream()
+                .filter(other -> !other.name().equals(tenant.name()))
+                .toList()));
+    }
+
+    /** A later user or role of that name is not the tenant's. */
+    private void disown(String name, UnaryOperator<Tenant> without) {
+        Tenant tenant = accounts.tenant(name);
+        if (tenant != null) {
+            accounts = accounts.with(stored(without.apply(tenant)));
+        }
+    }
+
     // Effects.
+
+    /** A repetition leaves the auth revision as it is, and so disturbs no client. */
+    private Outcome saved(Tenant tenant) {
+        return tenant.equals(accounts.tenant(tenant.name())) ? done() : changed(accounts.with(stored(tenant)));
+    }
+
+    private Tenant stored(Tenant tenant) {
+        store.put(Bucket.AUTH, tenant.key(), tenant.encode());
+        return tenant;
+    }
 
     private Outcome saved(User user) {
         return changed(accounts.with(stored(user)));
@@ -282,14 +363,6 @@ final class AuthApplier {
         accounts = changed.at(revision);
         changes.add(new AuthChange.RightsChanged());
         return done();
-    }
-
-    private static long number(Bytes bigEndian) {
-        long number = 0;
-        for (int i = 0; i < bigEndian.length(); i++) {
-            number = number << Byte.SIZE | bigEndian.at(i);
-        }
-        return number;
     }
 
     private Outcome done() {

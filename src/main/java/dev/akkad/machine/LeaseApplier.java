@@ -21,6 +21,7 @@ final class LeaseApplier {
     private final Leases leases;
     private final KvApplier kv;
     private final LeaseCheckpoints checkpoints;
+    private final LeaseOwners owners;
     private List<LeaseChange> changes = new ArrayList<>();
 
     LeaseApplier(HashedStore store, Keyspace keyspace, Leases leases, KvApplier kv, LeaseCheckpoints checkpoints) {
@@ -29,6 +30,7 @@ final class LeaseApplier {
         this.leases = leases;
         this.kv = kv;
         this.checkpoints = checkpoints;
+        this.owners = new LeaseOwners(store.store(), leases);
     }
 
     Outcome grant(Request.LeaseGrant grant) {
@@ -39,7 +41,8 @@ final class LeaseApplier {
             return new Outcome.Refused(EtcdError.LEASE_EXISTS);
         }
         Lease lease = new Lease(grant.id(), grant.ttlSeconds(), 0);
-        leases.grant(lease, checkpoints.index());
+        leases.grant(lease, checkpoints.index(), grant.owner());
+        owners.granted(lease.id(), grant.owner());
         store.put(Bucket.LEASE, lease.key(), lease.encode());
         changes.add(new LeaseChange.Granted(lease));
         return new Outcome.Done(new Response.LeaseGrant(keyspace.writeRevision(), lease.id(), lease.ttlSeconds()));
@@ -53,6 +56,7 @@ final class LeaseApplier {
         }
         kv.delete(leases.keys(lease.id()));
         leases.revoke(lease.id());
+        owners.revoked(lease.id());
         checkpoints.drop(lease.id());
         store.delete(Bucket.LEASE, lease.key());
         changes.add(new LeaseChange.Revoked(lease.id()));

@@ -41,6 +41,7 @@ import dev.akkad.machine.storage.MetaRecords;
 import dev.akkad.machine.storage.StateHash;
 import dev.akkad.machine.storage.StateHashes;
 import dev.akkad.machine.storage.StoreHash;
+import dev.akkad.machine.tenant.TenantTallies;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -80,6 +81,7 @@ public final class Machine {
     private final StateHashes stateHashes = new StateHashes();
     private final Reads reads;
     private final HeapAccount heap;
+    private final TenantTallies tenants;
 
     private volatile long appliedIndex;
     private volatile long appliedTerm;
@@ -110,6 +112,8 @@ public final class Machine {
         this.reads = new Reads(keyspace, compactionHashes);
         this.heap = new HeapAccount(store, keyspace, leases, settings.checkpointsLeases());
         heap.update(auth.accounts(), alarms.active().size());
+        this.tenants = new TenantTallies(keyspace, leases);
+        tenants.follow(auth.accounts());
         this.appliedIndex = store.appliedIndex();
         this.appliedTerm = store.appliedTerm();
         stateHashes.applied(appliedIndex);
@@ -146,7 +150,10 @@ public final class Machine {
         guard.setPrincipal(principal);
         kv.setBudget(budget);
         auth.at(index);
-        return applyOnce(index, term, () -> applier.apply(request));
+        return applyOnce(index, term, () -> {
+            members.raiseProtocol(Protocol.neededFor(request)); // An older release cannot even refuse it.
+            return applier.apply(request);
+        });
     }
 
     /** The same for an anonymous principal. */
@@ -243,6 +250,7 @@ public final class Machine {
         List<Event> replayed = standby.drainEvents();
         List<Event> events = replayed.isEmpty() ? keyspace.end() : replayed;
         stateHashes.applied(index);
+        tenants.follow(auth.accounts());
         if (!events.isEmpty() && !tookEffect(outcome)) {
             throw new AssertionError(
                     "entry " + index + " changed " + events.size() + " keys but ended with " + outcome);
@@ -425,6 +433,10 @@ public final class Machine {
 
     public HeapAccount heap() {
         return heap;
+    }
+
+    public TenantTallies tenants() {
+        return tenants;
     }
 
     public boolean isReleased() {

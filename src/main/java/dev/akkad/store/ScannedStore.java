@@ -133,6 +133,12 @@ final class ScannedStore implements MachineStore {
         throw scansOnly();
     }
 
+    /** A machine asks for lengths to count the history of its tenants, which no reader of such a store needs. */
+    @Override
+    public int length(Revision revision) {
+        return 0;
+    }
+
     @Override
     public void putRevision(Revision revision, boolean tombstone, Bytes encodedKeyValue) {
         throw scansOnly();

@@ -1,13 +1,18 @@
 package dev.akkad.api;
 
+import dev.akkad.machine.MachineKit;
 import dev.akkad.machine.lineage.Lineage;
+import dev.akkad.machine.request.Capacity;
 import dev.akkad.machine.request.Outcome;
+import dev.akkad.machine.tenant.TenantKit;
 import dev.akkad.member.client.AutopilotStatus;
 import dev.akkad.member.client.Diagnosis;
+import dev.akkad.member.client.Occupancy;
 import dev.akkad.member.client.Reply;
 import dev.akkad.member.health.verdict.BackupState;
 import dev.akkad.member.health.verdict.ClusterView;
 import dev.akkad.member.runtime.time.Clock;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Answers only what the metrics ask. */
@@ -15,6 +20,13 @@ final class QuietDiagnosis implements Diagnosis {
     @Override
     public BackupState backup() {
         return new BackupState.NotExpected();
+    }
+
+    @Override
+    public Optional<Occupancy> occupancy(String viewer) {
+        MachineKit kit = new MachineKit();
+        kit.done(TenantKit.add("any", TenantKit.bytes(1)));
+        return Optional.of(new Occupancy(kit.machine, viewer, usage -> usage, () -> Capacity.ANY));
     }
 
     @Override
@@ -33,7 +45,7 @@ final class QuietDiagnosis implements Diagnosis {
     }
 
     @Override
-    public Supplier<ClusterView> survey() {
+    public Supplier<ClusterView> survey(String viewer) {
         throw new UnsupportedOperationException();
     }
 

@@ -84,7 +84,7 @@ final class VerdictTest {
     private static List<Finding> verdict(World world, SimMember judge) {
         List<Supplier<ClusterView>> survey = new ArrayList<>();
         world.loop()
-                .submit(judge.host(), () -> survey.add(judge.node().diagnosis().survey()));
+                .submit(judge.host(), () -> survey.add(judge.node().diagnosis().survey("")));
         pass(world, Duration.ofMillis(500));
         return Verdicts.of(survey.get(0).get());
     }

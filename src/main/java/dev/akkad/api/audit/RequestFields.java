@@ -2,10 +2,12 @@ package dev.akkad.api.audit;
 
 import dev.akkad.base.input.Secrets;
 import dev.akkad.machine.Applied;
+import dev.akkad.machine.auth.Amounts;
 import dev.akkad.machine.auth.Permission;
 import dev.akkad.machine.mvcc.Event;
 import dev.akkad.machine.mvcc.KeyRange;
 import dev.akkad.machine.request.AuthRequest;
+import dev.akkad.machine.request.Capacity;
 import dev.akkad.machine.request.MemberChange;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
@@ -45,6 +47,8 @@ final class RequestFields {
             to.text("action", report.backup().isExpected() ? "report" : "forget");
         } else if (request instanceof Request.PauseAutopilot pause) {
             to.text("action", pause.isPaused() ? "pause" : "resume");
+        } else if (request instanceof AuthRequest.TenantChange change) {
+            describeTenant(to.text("tenant", change.name()), change);
         } else if (request instanceof AuthRequest auth) {
             describeAuth(to, auth);
         } else if (request instanceof StandbyRequest.Transition transition) {
@@ -59,6 +63,30 @@ final class RequestFields {
         if (!change.peerUrls().isEmpty()) {
             to.text("peer-urls", Secrets.redact(String.join(",", change.peerUrls())));
         }
+    }
+
+    private static void describeTenant(AuditFields to, AuthRequest.TenantChange change) {
+        switch (change) {
+            case AuthRequest.TenantAdd add ->
+                describeLimits(to.text("action", "add").bytes("prefix", add.prefix()), add.limits(), add.capacity());
+            case AuthRequest.TenantUpdate update ->
+                describeLimits(to.text("action", "update"), update.limits(), update.capacity());
+            case AuthRequest.TenantRemove _ -> to.text("action", "remove");
+        }
+    }
+
+    private static void describeLimits(AuditFields to, Amounts limits, Capacity capacity) {
+        to.text("bytes-limit", limitText(limits.bytes()))
+                .text("keys-limit", limitText(limits.keys()))
+                .text("leases-limit", limitText(limits.leases()))
+                .flag("forced", capacity.equals(Capacity.ANY));
+    }
+
+    private static String limitText(long limit) {
+        if (limit == Amounts.UNCHANGED) {
+            return "unchanged";
+        }
+        return limit == Amounts.UNLIMITED ? "none" : Long.toString(limit);
     }
 
     private static void describeAuth(AuditFields to, AuthRequest request) {

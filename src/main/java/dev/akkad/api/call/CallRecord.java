@@ -84,6 +84,11 @@ public final class CallRecord implements AuditLog.Caller {
         }
     }
 
+    /** The verified user; empty if there is none. */
+    public String user() {
+        return user;
+    }
+
     /** The verified user, else the name of the connection. */
     @Override
     public String client() {

@@ -16,6 +16,7 @@ import dev.akkad.machine.wire.pb.clientspb.ClientsProto;
 import dev.akkad.machine.wire.pb.etcdserverpb.RpcProto;
 import dev.akkad.machine.wire.pb.health.HealthProto;
 import dev.akkad.machine.wire.pb.standbypb.StandbyProto;
+import dev.akkad.machine.wire.pb.tenantpb.TenantProto;
 import dev.akkad.machine.wire.pb.v3electionpb.V3ElectionProto;
 import dev.akkad.machine.wire.pb.v3lockpb.V3LockProto;
 import dev.akkad.machine.wire.pb.verdictpb.VerdictProto;
@@ -39,7 +40,8 @@ public final class MethodTable {
             ClientsProto.getDescriptor(),
             VerdictProto.getDescriptor(),
             AutopilotProto.getDescriptor(),
-            StandbyProto.getDescriptor());
+            StandbyProto.getDescriptor(),
+            TenantProto.getDescriptor());
 
     public record Declared(CallPolicy policy, GrpcMethod.Handler handler) {}
 

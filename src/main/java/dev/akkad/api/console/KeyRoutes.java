@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.browse.Folders;
 import dev.akkad.machine.browse.KeyBrowser;
+import dev.akkad.machine.browse.PrefixSizes;
 import dev.akkad.machine.mvcc.KeyRange;
 import dev.akkad.machine.mvcc.KeyValue;
 import dev.akkad.machine.mvcc.KeyVersion;
@@ -23,7 +24,7 @@ final class KeyRoutes {
     private static final int VALUE_BYTES_MAX = 256 * 1024;
     private static final int CHANGES_MAX = 50;
     private static final int RANGES_MAX = 50;
-    private static final int LARGEST = 3;
+    private static final int LARGEST = 20;
     private static final int LARGEST_KEPT_PASSES = 10;
     private static final long PROGRESS_MILLIS = 250;
     private static final String OVERTAKEN = "A compaction has overtaken this read. Trying again.";
@@ -249,9 +250,12 @@ final class KeyRoutes {
         long at = member.clock().wallMillis();
         long began = member.clock().monotonicMillis();
         ArrayNode rows = Json.object().arrayNode();
-        keys.largestFolders(LARGEST)
-                .forEach(folder ->
-                        rows.addObject().put("name", Json.key(folder.getKey())).put("bytes", folder.getValue()));
+        keys.sizes(PrefixSizes.Query.largest(LARGEST))
+                .forEach(folder -> rows.addObject()
+                        .put("name", Json.key(folder.name()))
+                        .put("keys", folder.keys())
+                        .put("live", folder.liveBytes())
+                        .put("history", folder.historyBytes()));
         long ended = member.clock().monotonicMillis();
         return new Largest(rows, revision, compacted, at, ended + LARGEST_KEPT_PASSES * (ended - began));
     }

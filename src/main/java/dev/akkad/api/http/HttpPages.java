@@ -12,6 +12,7 @@ import dev.akkad.base.heap.Reservation;
 import dev.akkad.base.net.http.HttpExchange;
 import dev.akkad.base.net.http.RequestHead;
 import dev.akkad.base.tls.TlsContext;
+import dev.akkad.machine.auth.User;
 import io.netty.handler.codec.DateFormatter;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -121,11 +122,22 @@ public final class HttpPages implements Consumer<HttpExchange> {
         } else if (path.equals("/health")) {
             onGetOrHead(exchange, this::health);
         } else if (path.equals("/metrics")) {
-            metrics.serve(exchange); // whatever the method, as in etcd
+            metrics.serve(exchange, viewerOfMetrics(exchange.head())); // whatever the method, as in etcd
         } else if (!routeChecks(exchange, path, "/livez", HealthCheckNames.LIVEZ)
                 && !routeChecks(exchange, path, "/readyz", checks.readyz())) {
             notFound(exchange);
         }
+    }
+
+    /** The port for metrics is the operator's. On the client port, a tenant must see only its own usage. */
+    private String viewerOfMetrics(RequestHead request) {
+        SSLSession tls = request.tls();
+        if (isMetricsOnly) {
+            return User.ROOT;
+        }
+        return tls != null && loop.settings().listen().stream().allMatch(ListenAddress::namesUsers)
+                ? TlsContext.commonName(tls)
+                : "";
     }
 
     /** Removes empty segments, {@code .} and {@code ..}; Go's server redirects to this form. */

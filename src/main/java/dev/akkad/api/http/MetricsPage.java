@@ -34,7 +34,7 @@ final class MetricsPage {
         this.metrics = loop.metrics();
     }
 
-    void serve(HttpExchange exchange) {
+    void serve(HttpExchange exchange, String viewer) {
         if (pending == PENDING_MAX) {
             fail(exchange, HttpPages.SERVICE_UNAVAILABLE, "too many scrapes at once\n");
             return;
@@ -42,7 +42,8 @@ final class MetricsPage {
         pending++;
         List<String> accepted = exchange.head().headers().getAll("Accept-Encoding");
         boolean gzips = GZIP.matcher(String.join(",", accepted)).find();
-        latest = latest.thenApplyAsync(done -> gzips ? gzip(metrics.scrape()) : metrics.scrape(), loop::offload)
+        latest = latest.thenApplyAsync(
+                        done -> gzips ? gzip(metrics.scrape(viewer)) : metrics.scrape(viewer), loop::offload)
                 .handleAsync(
                         (page, failure) -> {
                             pending--;

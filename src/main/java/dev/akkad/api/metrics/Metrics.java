@@ -6,8 +6,11 @@ import dev.akkad.base.EnumNames;
 import dev.akkad.base.heap.Budget;
 import dev.akkad.base.heap.HeapPlan;
 import dev.akkad.base.heap.HeapPool;
+import dev.akkad.machine.auth.User;
+import dev.akkad.machine.tenant.TenantUsage;
 import dev.akkad.member.client.Member;
 import dev.akkad.member.client.MemberStatus;
+import dev.akkad.member.client.Occupancy;
 import dev.akkad.member.health.meter.Counts;
 import dev.akkad.member.health.meter.Guard;
 import dev.akkad.member.health.verdict.BackupState;
@@ -25,6 +28,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
@@ -50,6 +54,8 @@ public final class Metrics {
     private final RuntimeMetrics runtime = new RuntimeMetrics();
     /** By type and client version, with a space between them. */
     private final Map<String, LongAdder> clientRequests = new ConcurrentHashMap<>();
+
+    private volatile Function<String, List<TenantUsage>> tenantsSeenBy = _ -> List.of();
     /** The parts of the page that were added after construction. */
     private final List<Consumer<MetricFamilies>> sections = new CopyOnWriteArrayList<>();
 
@@ -82,6 +88,8 @@ public final class Metrics {
     /** Adds the member's status and meters; call once. */
     public void bind(Member member) {
         member.meters().ports().bindCalls(requests::totals);
+        tenantsSeenBy = viewer ->
+                member.diagnosis().occupancy(viewer).map(Occupancy::tenants).orElse(List.of());
         sections.add(families -> {
             MemberStatus status = member.status();
             StatusMetrics.write(families, status);
@@ -304,8 +312,12 @@ public final class Metrics {
         return options.slowRequest().toNanos();
     }
 
-    /** Writes the page from the current values: Prometheus text, format 0.0.4. */
-    public byte[] scrape() {
+    /**
+     * Writes the page from the current values: Prometheus text, format 0.0.4.
+     *
+     * @param viewer the user whose tenants it names, as in {@link Occupancy}
+     */
+    public byte[] scrape(String viewer) {
         scraping.increment();
         try {
             MetricFamilies families = new MetricFamilies();
@@ -314,6 +326,7 @@ public final class Metrics {
             checks.write(families);
             runtime.write(families);
             PlaceholderMetrics.write(families);
+            TenantMetrics.write(families, tenantsSeenBy.apply(User.ROOT), tenantsSeenBy.apply(viewer));
             sections.forEach(section -> section.accept(families));
             scrapes.of("200").increment();
             return families.text().getBytes(StandardCharsets.UTF_8);

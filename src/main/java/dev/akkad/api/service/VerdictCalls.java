@@ -44,9 +44,18 @@ public final class VerdictCalls {
                     Origins.of(call).clusterId(), member.diagnosis().lineage(), startup.verdict(member.pair())));
             return;
         }
-        Reply<Outcome> admitted =
-                call.reply((same, allowed) -> poll(same, member.diagnosis().survey(), 1), Response.class);
-        if (member.isAuthEnabled() && !request.getName().isEmpty()) {
+        boolean logsIn = member.isAuthEnabled() && !request.getName().isEmpty();
+        Reply<Outcome> admitted = call.reply(
+                (same, allowed) -> poll(
+                        same,
+                        member.diagnosis()
+                                .survey(
+                                        logsIn
+                                                ? request.getName()
+                                                : call.record().user()),
+                        1),
+                Response.class);
+        if (logsIn) {
             AuditLog audit = call.loop().oversight().audit();
             Reply<Outcome> audited = audit == null ? admitted : audit.login(call.record(), request.getName(), admitted);
             member.diagnosis().verify(request.getName(), request.getPassword(), audited);
@@ -65,7 +74,7 @@ public final class VerdictCalls {
             return;
         }
         if (polls % POLLS_PER_REQUEST == 0) {
-            var unused = call.loop().member().diagnosis().survey();
+            var unused = call.loop().member().diagnosis().survey("");
         }
         call.loop().after(POLL_MILLIS, () -> poll(call, survey, polls + 1));
     }

@@ -113,6 +113,14 @@ public record HeapPlan(long heapBytes) {
         return reserveBytes() * 3 / 2;
     }
 
+    /**
+     * The room that a lease grant must leave, so that leaked leases stop no put. The more a client's leases take, the
+     * sooner it is refused: at 85 % of the limit at the earliest, and at 95 % at the latest.
+     */
+    public long grantMarginBytes(long ownLeaseBytes) {
+        return limitBytes() / 20 + Math.min(ownLeaseBytes, limitBytes() / 10);
+    }
+
     public boolean isNearLimit(long dataBytes) {
         return dataBytes >= percent(WARNING_PERCENT, limitBytes());
     }

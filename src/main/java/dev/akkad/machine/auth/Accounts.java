@@ -11,7 +11,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All users and roles at one auth revision. Immutable, so that a permission check sees one consistent state.
+ * All users, roles and tenants at one auth revision. Immutable, so that a permission check sees one consistent state.
+ * A backup and a standby notice a change of any of them by that revision.
  *
  * <p>A role's rights are computed on first use and cached in this instance. All its users share them.
  */
@@ -23,6 +24,7 @@ public final class Accounts {
     private final long revision;
     private final SortedMap<String, User> users;
     private final SortedMap<String, Role> roles;
+    private final SortedMap<String, Tenant> tenants;
 
     private final Map<String, Rights> rightsOfRole = new ConcurrentHashMap<>();
 
@@ -32,11 +34,17 @@ public final class Accounts {
         }
     }
 
-    private Accounts(boolean enabled, long revision, SortedMap<String, User> users, SortedMap<String, Role> roles) {
+    private Accounts(
+            boolean enabled,
+            long revision,
+            SortedMap<String, User> users,
+            SortedMap<String, Role> roles,
+            SortedMap<String, Tenant> tenants) {
         this.enabled = enabled;
         this.revision = revision;
         this.users = users;
         this.roles = roles;
+        this.tenants = tenants;
     }
 
     public static Accounts of(boolean enabled, long revision, List<User> users, List<Role> roles) {
@@ -44,7 +52,7 @@ public final class Accounts {
         users.forEach(user -> userByName.put(user.name(), user));
         SortedMap<String, Role> roleByName = new TreeMap<>();
         roles.forEach(role -> roleByName.put(role.name(), role));
-        return new Accounts(enabled, revision, userByName, roleByName);
+        return new Accounts(enabled, revision, userByName, roleByName, new TreeMap<>());
     }
 
     public boolean isEnabled() {
@@ -79,6 +87,15 @@ public final class Accounts {
 
     public List<Role> roles() {
         return List.copyOf(roles.values());
+    }
+
+    public @Nullable Tenant tenant(String name) {
+        return tenants.get(name);
+    }
+
+    /** Lists them by name. */
+    public List<Tenant> tenants() {
+        return List.copyOf(tenants.values());
     }
 
     /** Within one cluster's history. Enabling is the only change that leaves the revision as it is. */
@@ -127,29 +144,42 @@ public final class Accounts {
     // Modified copies.
 
     public Accounts enabled(boolean changed) {
-        return new Accounts(changed, revision, users, roles);
+        return new Accounts(changed, revision, users, roles, tenants);
     }
 
     public Accounts at(long changed) {
-        return new Accounts(enabled, changed, users, roles);
+        return new Accounts(enabled, changed, users, roles, tenants);
     }
 
     public Accounts with(User user) {
         SortedMap<String, User> changed = new TreeMap<>(users);
         changed.put(user.name(), user);
-        return new Accounts(enabled, revision, changed, roles);
+        return new Accounts(enabled, revision, changed, roles, tenants);
     }
 
     public Accounts withoutUser(String name) {
         SortedMap<String, User> changed = new TreeMap<>(users);
         changed.remove(name);
-        return new Accounts(enabled, revision, changed, roles);
+        return new Accounts(enabled, revision, changed, roles, tenants);
     }
 
     public Accounts with(Role role) {
         SortedMap<String, Role> changed = new TreeMap<>(roles);
         changed.put(role.name(), role);
-        return new Accounts(enabled, revision, users, changed);
+        return new Accounts(enabled, revision, users, changed, tenants);
+    }
+
+    public Accounts with(Tenant tenant) {
+        SortedMap<String, Tenant> changed = new TreeMap<>(tenants);
+        changed.put(tenant.name(), tenant);
+        return new Accounts(enabled, revision, users, roles, changed);
+    }
+
+    /** Replaces all tenants. */
+    public Accounts withTenants(List<Tenant> all) {
+        SortedMap<String, Tenant> changed = new TreeMap<>();
+        all.forEach(tenant -> changed.put(tenant.name(), tenant));
+        return new Accounts(enabled, revision, users, roles, changed);
     }
 
     /** Its users lose it too. */
@@ -158,6 +188,6 @@ public final class Accounts {
         changed.remove(name);
         SortedMap<String, User> revoked = new TreeMap<>(users);
         revoked.replaceAll((same, user) -> user.roles().contains(name) ? user.revoked(name) : user);
-        return new Accounts(enabled, revision, revoked, changed);
+        return new Accounts(enabled, revision, revoked, changed, tenants);
     }
 }

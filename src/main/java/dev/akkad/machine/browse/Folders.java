@@ -83,7 +83,7 @@ public final class Folders {
     }
 
     /** The key up to its first separator from {@code start} on; null if there is none. */
-    static @Nullable Bytes folderOf(Bytes key, int start) {
+    private static @Nullable Bytes folderOf(Bytes key, int start) {
         for (int i = start; i < key.length(); i++) {
             if (key.at(i) == SEPARATOR) {
                 return Bytes.wrap(Arrays.copyOf(key.unsafeArray(), i + 1));

@@ -3,26 +3,19 @@ package dev.akkad.machine.browse;
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.lease.Leases;
 import dev.akkad.machine.mvcc.KeyRange;
-import dev.akkad.machine.mvcc.KeyValueCodec;
 import dev.akkad.machine.mvcc.KeyVersion;
 import dev.akkad.machine.mvcc.Keyspace;
-import dev.akkad.machine.mvcc.RevisionHead;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.StandbyRequest;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 
 /**
  * Reads keys and leases for people. Any thread may use it; a compaction that overtakes a call makes its result
  * incomplete.
  */
 public final class KeyBrowser {
-
-    private static final int FOLDERS_TRACKED_MAX = 10_000;
 
     /** Beside its key; rounded up. */
     private static final long TOMBSTONE_BYTES = 120;
@@ -57,28 +50,9 @@ public final class KeyBrowser {
         return keyspace.changes(key, revision, limit);
     }
 
-    /**
-     * The folders, two levels deep, with the most bytes in keys, values and their history; largest first. It reads the
-     * head of every revision, but no value.
-     */
-    public List<Map.Entry<Bytes, Long>> largestFolders(int limit) {
-        Map<Bytes, Long> sizes = new HashMap<>();
-        long compacted = keyspace.compactRevision();
-        keyspace.heads(head -> {
-            Bytes key = KeyValueCodec.decodeWithoutValue(head.withoutValue()).key();
-            if (!key.isEmpty() && (head.revision().main() > compacted || isVisible(key, head, compacted))) {
-                Bytes folder = topFolder(key);
-                sizes.merge(
-                        sizes.size() < FOLDERS_TRACKED_MAX || sizes.containsKey(folder) ? folder : Bytes.EMPTY,
-                        (long) key.length() + head.valueLength(),
-                        Long::sum);
-            }
-            return true;
-        });
-        return sizes.entrySet().stream()
-                .sorted(Map.Entry.<Bytes, Long>comparingByValue().reversed())
-                .limit(limit)
-                .toList();
+    /** It visits every key under the prefix, so it belongs on a thread that may be busy for seconds. */
+    public List<PrefixSizes.Row> sizes(PrefixSizes.Query query) {
+        return PrefixSizes.of(keyspace, query);
     }
 
     /** Whether the key exists, and ends in a slash and the id of its own lease. */
@@ -156,16 +130,5 @@ public final class KeyBrowser {
     /** A table holds the key twice: in the record, and in its index. */
     private static long tombstoneBytes(Bytes key) {
         return TOMBSTONE_BYTES + 2L * key.length();
-    }
-
-    private boolean isVisible(Bytes key, RevisionHead head, long revision) {
-        KeyVersion version = keyspace.find(key, revision);
-        return version != null && version.revision().equals(head.revision());
-    }
-
-    private static Bytes topFolder(Bytes key) {
-        Bytes first = Folders.folderOf(key, 1); // a leading separator begins no level
-        Bytes second = first == null ? null : Folders.folderOf(key, first.length());
-        return second != null ? second : Objects.requireNonNullElse(first, key);
     }
 }

@@ -16,6 +16,7 @@ import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,9 @@ public final class LeaseBrowser {
      */
     public record Found(Set<Long> ids, Set<Bytes> queues, boolean isPartial) {}
 
+    private static final Comparator<Leases.Owner> LARGEST_FIRST =
+            Comparator.comparingLong(Leases.Owner::leases).reversed().thenComparing(Leases.Owner::name);
+
     private final Keyspace keyspace;
     private final Leases leases;
 
@@ -39,6 +43,32 @@ public final class LeaseBrowser {
 
     public @Nullable Lease lease(long id) {
         return leases.find(id);
+    }
+
+    /** Is empty for a lease without an owner. */
+    public String ownerOf(long id) {
+        return leases.ownerOf(id);
+    }
+
+    public long count() {
+        return leases.size();
+    }
+
+    /** Lists those with the most leases first. */
+    public List<Leases.Owner> largestOwners(int limit) {
+        return leases.owners().stream().sorted(LARGEST_FIRST).limit(limit).toList();
+    }
+
+    public Optional<Leases.Owner> largestOwner() {
+        return leases.owners().stream().min(LARGEST_FIRST);
+    }
+
+    /** Lists the ids of one owner's leases that are not below {@code first}, ascending. It may visit all leases. */
+    public List<Long> heldBy(String owner, long first, int limit) {
+        return leases.idsView().tailSet(first).stream()
+                .filter(id -> leases.ownerOf(id).equals(owner))
+                .limit(limit)
+                .toList();
     }
 
     /** A live view. */

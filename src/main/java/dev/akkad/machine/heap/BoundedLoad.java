@@ -42,6 +42,10 @@ public final class BoundedLoad {
             leaseBytes += HeapAccount.LEASE_BYTES;
             return true;
         });
+        store.scan(MachineStore.Bucket.META, (key, value) -> {
+            leaseBytes += Lease.isOwnerKey(key) ? HeapAccount.OWNER_BYTES : 0;
+            return true;
+        });
         long room = bytesMax - leaseBytes - store.heapBytes();
         if (room < 0) {
             throw tooSmall(compacted);

@@ -3,6 +3,7 @@ package dev.akkad.machine.heap;
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.auth.Accounts;
 import dev.akkad.machine.auth.Role;
+import dev.akkad.machine.auth.Tenant;
 import dev.akkad.machine.auth.User;
 import dev.akkad.machine.lease.Leases;
 import dev.akkad.machine.mvcc.IndexSize;
@@ -14,6 +15,11 @@ import org.jspecify.annotations.Nullable;
 public final class HeapAccount {
     /** A lease in the machine, in both copies of its bucket, and in the leader's timers. */
     static final int LEASE_BYTES = 520;
+
+    /** The record of its owner, in both copies of its bucket. */
+    static final int OWNER_BYTES = 260;
+
+    public static final int OWNED_LEASE_BYTES = LEASE_BYTES + OWNER_BYTES;
 
     /** The same for its checkpoint, which the leader writes without admission. */
     private static final int CHECKPOINT_BYTES = 560;
@@ -76,7 +82,11 @@ public final class HeapAccount {
     }
 
     private static long weigh(Leases leases) {
-        return (long) LEASE_BYTES * leases.size() + leases.attachedBytes();
+        return weighWithoutKeys(leases) + leases.attachedBytes();
+    }
+
+    private static long weighWithoutKeys(Leases leases) {
+        return (long) OWNED_LEASE_BYTES * leases.size() - OWNER_BYTES * leases.heldBy("");
     }
 
     private static long weigh(Accounts accounts) {
@@ -88,6 +98,9 @@ public final class HeapAccount {
         for (Role role : accounts.roles()) {
             bytes += weigh(role.name(), role.encode())
                     + PERMISSION_BYTES * role.permissions().size();
+        }
+        for (Tenant tenant : accounts.tenants()) {
+            bytes += weigh(tenant.name(), tenant.encode());
         }
         return bytes;
     }
@@ -105,6 +118,16 @@ public final class HeapAccount {
     /** The part that is not in use yet: for expiries, checkpoints, and copies of the longest histories. */
     public long reservedBytes() {
         return balance.reservedBytes();
+    }
+
+    /** What all leases take, without their keys. */
+    public long leaseBytes() {
+        return weighWithoutKeys(leases);
+    }
+
+    /** The same for those of one owner. */
+    public long leaseBytesOf(String owner) {
+        return leases.heldBy(owner) * (owner.isEmpty() ? LEASE_BYTES : OWNED_LEASE_BYTES);
     }
 
     public HeapCosts costs() {

@@ -39,7 +39,7 @@ public final class HeapCosts {
             return ofPut(put);
         }
         if (request instanceof Request.LeaseGrant) {
-            return HeapAccount.LEASE_BYTES;
+            return HeapAccount.OWNED_LEASE_BYTES;
         }
         if (request instanceof AuthRequest change) {
             return ofAccounts(change);
@@ -60,6 +60,9 @@ public final class HeapCosts {
         }
         if (change instanceof AuthRequest.RoleAdd add) {
             return HeapAccount.weigh(add.name(), new Role(add.name(), List.of()).encode());
+        }
+        if (change instanceof AuthRequest.TenantAdd add) {
+            return 3 * HeapAccount.weigh(add.name(), add.prefix()); // It may come with a user and a role.
         }
         if (change instanceof AuthRequest.UserGrantRole grant) {
             return HeapAccount.weigh("", Bytes.utf8(grant.role()));

@@ -4,6 +4,7 @@ import dev.akkad.base.BigEndian;
 import dev.akkad.base.Bytes;
 import dev.akkad.base.ProtoReader;
 import dev.akkad.base.ProtoWriter;
+import java.util.Arrays;
 
 /**
  * The replicated state of one lease, stored as etcd's {@code leasepb.Lease}.
@@ -14,6 +15,9 @@ import dev.akkad.base.ProtoWriter;
  *     renewed since
  */
 public record Lease(long id, long ttlSeconds, long remainingTtlSeconds) {
+    private static final int OWNER_LENGTH_MAX = 128;
+    private static final Bytes OWNER_KEY = Bytes.utf8("akkad_owner/");
+
     private static final int ID = 1;
     private static final int TTL = 2;
     private static final int REMAINING_TTL = 3;
@@ -25,6 +29,28 @@ public record Lease(long id, long ttlSeconds, long remainingTtlSeconds) {
 
     static Bytes keyOf(long id) {
         return Bytes.wrap(BigEndian.of(id));
+    }
+
+    /** A very long name is cut, because every lease stores it. */
+    public static String ownerNamed(String client) {
+        return client.codePointCount(0, client.length()) <= OWNER_LENGTH_MAX
+                ? client
+                : client.substring(0, client.offsetByCodePoints(0, OWNER_LENGTH_MAX));
+    }
+
+    /** The key of the record that names its owner, which etcd's record has no place for. */
+    public static Bytes ownerKey(long id) {
+        byte[] key = Arrays.copyOf(OWNER_KEY.unsafeArray(), OWNER_KEY.length() + Long.BYTES);
+        keyOf(id).copyTo(key, OWNER_KEY.length());
+        return Bytes.wrap(key);
+    }
+
+    public static boolean isOwnerKey(Bytes key) {
+        return key.startsWith(OWNER_KEY);
+    }
+
+    public static long idInOwnerKey(Bytes key) {
+        return BigEndian.number(key.copyOfRange(OWNER_KEY.length(), key.length()));
     }
 
     public Bytes encode() {

@@ -8,9 +8,11 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.SortedSet;
 import java.util.Spliterator;
 import java.util.Spliterators;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -25,32 +27,73 @@ public final class Leases {
     /** Longest TTL that may be granted, in seconds. */
     public static final long TTL_SECONDS_MAX = 9_000_000_000L;
 
-    private record Holder(Lease lease, AtomicInteger keys, long startIndex) {}
+    /** @param name of the client that was granted these leases; empty for those whose owner is not known */
+    public record Owner(String name, long leases) {}
+
+    private record Holder(Lease lease, AtomicInteger keys, long startIndex, String owner) {}
 
     private final ConcurrentNavigableMap<Long, Holder> holders = new ConcurrentSkipListMap<>();
+    private final Map<String, Owner> owners = new ConcurrentHashMap<>();
 
     /** Null once it is released. */
     private volatile @Nullable LeasedKeys attached = new LeasedKeys();
 
     public void grant(Lease lease) {
-        grant(lease, 0);
+        grant(lease, 0, "");
     }
 
     /** @param index of the entry that grants it */
-    public void grant(Lease lease, long index) {
-        Holder before = holders.put(lease.id(), new Holder(lease, new AtomicInteger(), index));
+    public void grant(Lease lease, long index, String owner) {
+        Holder before = holders.put(lease.id(), new Holder(lease, new AtomicInteger(), index, count(owner, 1)));
         Checks.check(before == null, "lease %d granted twice", lease.id());
+    }
+
+    /** Returns false if there is no such lease. */
+    public boolean setOwner(long id, String owner) {
+        Holder holder = holders.get(id);
+        if (holder != null) {
+            count(holder.owner(), -1);
+            holders.put(id, new Holder(holder.lease(), holder.keys(), holder.startIndex(), count(owner, 1)));
+        }
+        return holder != null;
+    }
+
+    /** Returns the one copy of the name that all its leases share. */
+    private String count(String name, int change) {
+        Owner counted = owners.merge(
+                name,
+                new Owner(name, change),
+                (known, more) ->
+                        known.leases() + change == 0 ? null : new Owner(known.name(), known.leases() + change));
+        return counted == null ? name : counted.name();
+    }
+
+    /** Is empty for a lease without an owner, and for one that does not exist. */
+    public String ownerOf(long id) {
+        Holder holder = holders.get(id);
+        return holder == null ? "" : holder.owner();
+    }
+
+    public long heldBy(String owner) {
+        Owner known = owners.get(owner);
+        return known == null ? 0 : known.leases();
+    }
+
+    /** It changes with the leases. */
+    public Collection<Owner> owners() {
+        return Collections.unmodifiableCollection(owners.values());
     }
 
     /** Changes the TTL of a lease, which keeps its keys. */
     public void replace(Lease lease) {
         Holder holder = holder(lease.id());
-        holders.put(lease.id(), new Holder(lease, holder.keys(), holder.startIndex()));
+        holders.put(lease.id(), new Holder(lease, holder.keys(), holder.startIndex(), holder.owner()));
     }
 
     /** Records that the entry at {@code index} reports a renewal. */
     public void renewed(long id, long index) {
-        holders.computeIfPresent(id, (same, holder) -> new Holder(holder.lease(), holder.keys(), index));
+        holders.computeIfPresent(
+                id, (same, holder) -> new Holder(holder.lease(), holder.keys(), index, holder.owner()));
     }
 
     /** Whether a lease exists and no entry after {@code index} has granted or renewed it. */
@@ -62,6 +105,7 @@ public final class Leases {
     /** Forgets a lease; its keys must have been detached. */
     public void revoke(long id) {
         Checks.check(holder(id).keys().get() == 0, "lease %d revoked while it holds keys", id);
+        count(holder(id).owner(), -1);
         holders.remove(id);
     }
 
@@ -114,8 +158,8 @@ public final class Leases {
     }
 
     /** Their ids without a copy; it changes with the leases. */
-    public Set<Long> idsView() {
-        return Collections.unmodifiableSet(holders.keySet());
+    public SortedSet<Long> idsView() {
+        return Collections.unmodifiableSortedSet(holders.keySet());
     }
 
     /** The keys attached to a lease, in key order; empty for an unknown lease. It changes with the lease. */
@@ -157,6 +201,7 @@ public final class Leases {
     public void release() {
         attached = null;
         holders.clear();
+        owners.clear();
     }
 
     private LeasedKeys attached() {

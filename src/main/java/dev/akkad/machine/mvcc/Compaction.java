@@ -19,7 +19,7 @@ final class Compaction {
     private static final int KEYS_PER_REVISION = 8;
 
     /** The obsolete revisions of one key; {@code left} is at the next one to delete. */
-    private record Obsolete(int handle, int count, KeyHistory.Prefix left) {}
+    private record Obsolete(Bytes key, int handle, int count, KeyHistory.Prefix left) {}
 
     private final KeyIndex index;
     private final RevisionStore store;
@@ -56,14 +56,14 @@ final class Compaction {
     }
 
     /** Removes up to about {@code revisionsMax} revisions. @return whether there is more to do */
-    boolean step(int revisionsMax) {
+    boolean step(int revisionsMax, SizeListener sizes) {
         long budget = (long) revisionsMax * KEYS_PER_REVISION;
         while (budget > 0) {
             if (obsolete != null) {
-                removeNext(obsolete);
+                removeNext(obsolete, sizes);
                 budget -= KEYS_PER_REVISION;
             } else if (!deleted.isEmpty()) {
-                budget -= Math.max(1, KEYS_PER_REVISION * dropIfSettled(deleted.remove()));
+                budget -= Math.max(1, KEYS_PER_REVISION * dropIfSettled(deleted.remove(), sizes));
             } else if (searchFrom != null) {
                 deleted.addAll(index.deletedFrom(searchFrom));
                 searchFrom = deleted.isEmpty() ? null : deleted.getLast().successor();
@@ -80,16 +80,15 @@ final class Compaction {
     }
 
     /** In one step, so that no request finds a packable history attached. Returns how many revisions that removed. */
-    private int dropIfSettled(Bytes key) {
+    private int dropIfSettled(Bytes key, SizeListener sizes) {
         KeyHistory history = Objects.requireNonNull(index.find(key));
         int count = history.isPackable() ? history.droppable(revision) : 0;
         if (count > 0) {
             KeyHistory.Prefix left = history.prefix(count);
             do {
-                store.deleteRevision(left.first(), left.isFirstTombstone());
+                removeFirst(key, left, sizes);
             } while (left.advance());
             index.dropFirst(history, count);
-            removed += count;
         }
         return count;
     }
@@ -97,12 +96,19 @@ final class Compaction {
     private void examine(int handle) {
         KeyHistory history = index.unsettled().require(handle);
         int count = history.droppable(revision);
-        obsolete = count == 0 ? null : new Obsolete(handle, count, history.prefix(count));
+        obsolete = count == 0 ? null : new Obsolete(history.key(), handle, count, history.prefix(count));
     }
 
-    private void removeNext(Obsolete of) {
-        store.deleteRevision(of.left().first(), of.left().isFirstTombstone());
+    private void removeFirst(Bytes key, KeyHistory.Prefix left, SizeListener sizes) {
+        if (!left.isFirstTombstone()) {
+            sizes.onRemoved(key, () -> store.recordBytes(left.first()));
+        }
+        store.deleteRevision(left.first(), left.isFirstTombstone());
         removed++;
+    }
+
+    private void removeNext(Obsolete of, SizeListener sizes) {
+        removeFirst(of.key(), of.left(), sizes);
         if (!of.left().advance()) {
             index.dropFirst(of.handle(), of.count());
             obsolete = null;

@@ -4,6 +4,7 @@ import dev.akkad.base.Bytes;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -309,6 +310,17 @@ final class KeyHistory {
             }
         }
         return true;
+    }
+
+    /** Visits the puts that readers from {@code oldestMain} to {@code atMain} see, and tells which is live there. */
+    void visitPuts(long oldestMain, long atMain, BiConsumer<KeyVersion, Boolean> visitor) {
+        long[] seen = cells;
+        int last = find(seen, atMain);
+        for (int slot = Math.max(0, find(seen, oldestMain)); slot <= last; slot++) {
+            if (!isTombstone(seen, slot)) {
+                visitor.accept(versionAt(seen, slot), slot == last);
+            }
+        }
     }
 
     /** Whether the key is live at {@code atMain}, and was not deleted in that very revision before it was put again. */

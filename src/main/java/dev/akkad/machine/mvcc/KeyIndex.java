@@ -85,6 +85,19 @@ final class KeyIndex {
         });
     }
 
+    /** Visits the keys of an interval. It may skip the leaves in which each key is one put. */
+    void visitHistories(KeyRange range, boolean skipsUnchanged, Consumer<KeyHistory> visitor) {
+        KeyTree seen = tree();
+        Predicate<KeyHistory> each = history -> {
+            visitor.accept(history);
+            return true;
+        };
+        seen.visitLeaves(
+                range.key(),
+                end(range),
+                (leaf, from, to) -> (skipsUnchanged && !leaf.hasChanged()) || leaf.visitKeys(from, to, seen, each));
+    }
+
     /** The next few deleted keys, of one leaf; empty if there are no more. Writer thread only. */
     List<Bytes> deletedFrom(Bytes first) {
         List<Bytes> keys = new ArrayList<>();

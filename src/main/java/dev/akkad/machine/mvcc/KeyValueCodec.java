@@ -68,6 +68,18 @@ public final class KeyValueCodec {
                 + ProtoFields.int64Size(LEASE, kv.lease());
     }
 
+    /** The length of a put's key and value, from that of its record. A lease counts with the value. */
+    public static int keyAndValueBytes(KeyVersion put, int recordBytes) {
+        KeyValue bare = new KeyValue(put.key(), put.createRevision(), put.modRevision(), put.version(), Bytes.EMPTY, 0);
+        int field = recordBytes - RevisionCodec.LENGTH - encodedSize(bare);
+        // The field is a tag, the value's length as a varint of 7 bits a byte, and the value.
+        int varint = 1;
+        while (field - 1 - varint >= 1L << 7 * varint) {
+            varint++;
+        }
+        return put.key().length() + Math.max(0, field - 1 - varint);
+    }
+
     /** What an encoding of this length takes in a response's list, with its tag and its length. */
     public static int listedSize(int encodedSize) {
         return ProtoFields.int64Size(KEY, encodedSize) + encodedSize;

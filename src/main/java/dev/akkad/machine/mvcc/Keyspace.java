@@ -50,6 +50,7 @@ public final class Keyspace {
     private volatile long retainedRevision;
     private volatile long lastDeleteRevision;
 
+    private SizeListener sizes = SizeListener.NONE;
     private @Nullable Compaction compaction;
     private long removedRevisions;
     private volatile long finishedCompactRevision;
@@ -251,9 +252,27 @@ public final class Keyspace {
         });
     }
 
-    /** Visits the heads of all stored revisions, also of those that a compaction has yet to delete. */
-    public void heads(Predicate<RevisionHead> visitor) {
-        store.scanHeads(0, revision() + 1, visitor);
+    /**
+     * Visits the stored puts of an interval that a reader at {@code oldest} or later sees, without reading them.
+     *
+     * @param mayOmitSingles whether keys that were put only once may be left out
+     */
+    public void visitSizes(KeyRange range, long oldest, boolean mayOmitSingles, SizeVisitor visitor) {
+        long newest = revision();
+        index.visitHistories(range, mayOmitSingles, history -> {
+            int single = history.sizeOfSinglePut();
+            history.visitPuts(oldest, newest, (put, isLive) -> {
+                int bytes = single > 0 ? single : store.recordBytes(put.revision());
+                if (bytes > 0) { // A compaction that is under way takes a put out of the index last.
+                    visitor.visit(put, bytes, isLive);
+                }
+            });
+        });
+    }
+
+    /** The index keeps the size of a record exactly up to 8 KiB, and rounds it down by at most 0.03 % above that. */
+    public static int asKept(int recordBytes) {
+        return KeyHistory.asKept(recordBytes);
     }
 
     /** Whether a reader at {@code revision} finds any key that this revision did not delete first. */
@@ -277,6 +296,11 @@ public final class Keyspace {
     }
 
     // Writer thread only.
+
+    /** Sets the one listener. */
+    public void listen(SizeListener listener) {
+        sizes = listener;
+    }
 
     public void begin() {
         if (!events.isEmpty()) {
@@ -306,7 +330,7 @@ public final class Keyspace {
                 new KeyValue(history.key(), version.createRevision(), revision.main(), version.version(), value, lease);
         Bytes encoded = KeyValueCodec.encode(kv);
         store.putRevision(revision, false, encoded);
-        liveBytes += history.resize(RevisionCodec.LENGTH + encoded.length());
+        resize(history, key, RevisionCodec.LENGTH + encoded.length());
         if (isNew) {
             index.add(history); // with its size
         }
@@ -331,7 +355,7 @@ public final class Keyspace {
         Revision revision = nextRevision();
         index.append(history, revision, true);
         liveKeys--;
-        liveBytes += history.resize(0);
+        resize(history, key, 0);
         store.putRevision(revision, true, KeyValueCodec.encodeTombstone(key));
         deletedKeyBytes += key.length();
         if (changes < (deletedKeyBytes > LISTED_KEY_BYTES_MAX ? LISTED_EVENTS_MIN : LISTED_EVENTS_MAX)) {
@@ -341,6 +365,11 @@ public final class Keyspace {
         deletes++;
         lastDeleteRevision = revision.main();
         return true;
+    }
+
+    private void resize(KeyHistory history, Bytes key, int bytes) {
+        sizes.onChanged(key, (int) history.liveBytes(), bytes);
+        liveBytes += history.resize(bytes);
     }
 
     /**
@@ -415,7 +444,7 @@ public final class Keyspace {
             compaction = new Compaction(index, store, target, index.size() > liveKeys);
         }
         long removedBefore = compaction.removed();
-        boolean isFinished = !compaction.step(revisionsMax);
+        boolean isFinished = !compaction.step(revisionsMax, sizes);
         removedRevisions += compaction.removed() - removedBefore;
         if (isFinished) {
             finishedCompactRevision = compaction.revision();

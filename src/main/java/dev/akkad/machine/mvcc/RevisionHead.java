@@ -24,19 +24,4 @@ public record RevisionHead(Revision revision, boolean tombstone, Bytes withoutVa
     boolean isPut() {
         return !tombstone && !KeyValueCodec.isBlank(withoutValue);
     }
-
-    /** The length of the whole key-value, encoded. */
-    private int encodedLength() {
-        return length - (tombstone ? RevisionCodec.TOMBSTONE_LENGTH : RevisionCodec.LENGTH);
-    }
-
-    public int valueLength() {
-        int field = encodedLength() - withoutValue.length();
-        // The field is a tag, the value's length as a varint of 7 bits a byte, and the value.
-        int varint = 1;
-        while (field - 1 - varint >= 1L << 7 * varint) {
-            varint++;
-        }
-        return Math.max(0, field - 1 - varint);
-    }
 }

@@ -29,6 +29,12 @@ public interface RevisionStore {
         return stored == null ? 0 : stored.length();
     }
 
+    /** The same with the revision's own bytes, which is the size that the index keeps of a put. */
+    default int recordBytes(Revision revision) {
+        int length = length(revision);
+        return length == 0 ? 0 : RevisionCodec.LENGTH + length;
+    }
+
     /**
      * For a store that copies each record from disk. One in memory has nothing to gain, and the number of its reads,
      * at which a simulation injects faults, must not depend on the garbage collector.

@@ -1,6 +1,7 @@
 package dev.akkad.machine.request;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.machine.auth.Amounts;
 import dev.akkad.machine.auth.Permission;
 
 /** Requests of the Auth service, named as in etcd's API. None contains a plaintext password. */
@@ -55,6 +56,21 @@ public sealed interface AuthRequest extends Request.Auth {
     record RoleGrantPermission(String role, Permission permission) implements Change {}
 
     record RoleRevokePermission(String role, Bytes key, Bytes end) implements Change {}
+
+    /** A request of akkad's own service for tenants, whose records are kept with the users and roles. */
+    sealed interface TenantChange extends Change {
+        String name();
+    }
+
+    /** @param wantsUser whether to make a user and a role of this name, if authentication is on */
+    record TenantAdd(String name, Bytes prefix, Amounts limits, boolean wantsUser, Capacity capacity)
+            implements TenantChange {}
+
+    /** @param limits each may be {@link Amounts#UNCHANGED} */
+    record TenantUpdate(String name, Amounts limits, Capacity capacity) implements TenantChange {}
+
+    /** Removes the user and the role that were made for it too, and keeps its keys. */
+    record TenantRemove(String name) implements TenantChange {}
 
     record Status() implements Query {}
 

@@ -116,7 +116,29 @@ public enum EtcdError {
     PAIR_MEMBER_ABSENT(
             Code.FAILED_PRECONDITION,
             "akkad: a member of the pair is absent; wait until it has rejoined, or remove it"),
-    PAIR_MEMBER_SILENT(Code.UNAVAILABLE, "akkad: a member of the pair does not answer; try again after the takeover");
+    PAIR_MEMBER_SILENT(Code.UNAVAILABLE, "akkad: a member of the pair does not answer; try again after the takeover"),
+    TENANTS_UNSUPPORTED(Code.FAILED_PRECONDITION, "akkad: a member is down, or its release is too old for tenants"),
+    TENANT_NOT_FOUND(Code.NOT_FOUND, "akkad: there is no such tenant"),
+    TENANT_EXISTS(Code.FAILED_PRECONDITION, "akkad: the tenant exists, with another prefix or other limits"),
+    TENANT_OVERLAPS(Code.FAILED_PRECONDITION, "akkad: the prefix overlaps that of another tenant"),
+    TENANT_NAME_TAKEN(
+            Code.FAILED_PRECONDITION,
+            "akkad: a user or a role has that name; choose another, or add the tenant with --no-user"),
+    TENANT_NEEDS_USER(
+            Code.FAILED_PRECONDITION,
+            "akkad: a limit on leases counts the grants of the tenant's own user, so it needs authentication"),
+    TOO_MANY_TENANTS(Code.FAILED_PRECONDITION, "akkad: a cluster has at most 10,000 tenants"),
+    NOTHING_COMPACTS(
+            Code.FAILED_PRECONDITION,
+            "akkad: nothing compacts, so the tenant's history would fill its limit; set --auto-compaction-retention on"
+                    + " every member, or use --force if another program compacts"),
+    TENANTS_EXCEED_QUOTA(
+            Code.FAILED_PRECONDITION,
+            "akkad: the limits of all tenants would exceed the quota; lower one, raise --quota-backend-bytes, or use"
+                    + " --force"),
+    TENANTS_EXCEED_HEAP(
+            Code.FAILED_PRECONDITION,
+            "akkad: the limits of all tenants would exceed the heap; lower one, raise -Xmx, or use --force");
 
     /** The gRPC codes by name; their numbers are in {@code machine.wire}. */
     public enum Code {

@@ -39,7 +39,10 @@ public enum Protocol {
     /** Adds the account of the heap to the reports, and refusals at its limit. It is never recorded. */
     HEAP_ACCOUNT("3.7.0"),
     /** Adds the entries and reports of a pair. It is recorded only in a cluster that has had a witness. */
-    PAIR("3.7.0");
+    PAIR("3.7.0"),
+
+    /** Adds the entries of tenants. It is recorded only in a cluster that has used them. */
+    TENANTS("3.7.0");
 
     /** The protocol of this release. */
     public static final Protocol CURRENT = values()[values().length - 1];
@@ -83,6 +86,14 @@ public enum Protocol {
     /** Empty if the number belongs to a newer release. */
     public static Optional<Protocol> of(int number) {
         return number > CURRENT.number() ? Optional.empty() : Optional.of(values()[Math.max(number, 1) - 1]);
+    }
+
+    /** The first whose members can all apply this request. */
+    public static Protocol neededFor(Request request) {
+        boolean hasTenants = request instanceof AuthRequest.TenantChange
+                || (request instanceof StandbyRequest.CopyAccounts copy
+                        && !copy.accounts().tenants().isEmpty());
+        return hasTenants ? TENANTS : FIRST;
     }
 
     /** The protocol to record in the log. The later ones are rarely needed, and recording them prevents rollbacks. */

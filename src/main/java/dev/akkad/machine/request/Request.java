@@ -127,8 +127,15 @@ public sealed interface Request {
     /** @param physical respond only after the old revisions are deleted from the store */
     record Compact(long revision, boolean physical) implements Request {}
 
-    /** @param id chosen by the client, or by the member that proposes (never 0 in a committed entry) */
-    record LeaseGrant(long id, long ttlSeconds) implements Request {}
+    /**
+     * @param id chosen by the client, or by the member that proposes (never 0 in a committed entry)
+     * @param owner the client's name, which the member that proposes adds; empty = unknown
+     */
+    record LeaseGrant(long id, long ttlSeconds, String owner) implements Request {
+        public LeaseGrant(long id, long ttlSeconds) {
+            this(id, ttlSeconds, "");
+        }
+    }
 
     record LeaseRevoke(long id) implements Request {}
 

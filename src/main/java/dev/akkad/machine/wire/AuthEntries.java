@@ -32,7 +32,8 @@ final class AuthEntries {
                     InternalRaftRequest.AUTH_USER_REVOKE_ROLE_FIELD_NUMBER,
                     InternalRaftRequest.AUTH_ROLE_DELETE_FIELD_NUMBER,
                     InternalRaftRequest.AUTH_ROLE_GRANT_PERMISSION_FIELD_NUMBER,
-                    InternalRaftRequest.AUTH_ROLE_REVOKE_PERMISSION_FIELD_NUMBER -> true;
+                    InternalRaftRequest.AUTH_ROLE_REVOKE_PERMISSION_FIELD_NUMBER,
+                    TenantMessages.ENTRY_FIELD -> true;
             default -> false;
         };
     }
@@ -51,6 +52,8 @@ final class AuthEntries {
             case AuthRequest.RoleDelete request -> entry.setAuthRoleDelete(of(request));
             case AuthRequest.RoleGrantPermission request -> entry.setAuthRoleGrantPermission(of(request));
             case AuthRequest.RoleRevokePermission request -> entry.setAuthRoleRevokePermission(of(request));
+            case AuthRequest.TenantChange request ->
+                OwnFields.into(entry, TenantMessages.ENTRY_FIELD, TenantMessages.of(request));
         };
     }
 

@@ -1,5 +1,6 @@
 package dev.akkad.machine.wire;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
@@ -14,6 +15,7 @@ import dev.akkad.machine.request.Request;
 import dev.akkad.machine.wire.pb.etcdserverpb.InternalRaftRequest;
 import dev.akkad.machine.wire.pb.etcdserverpb.LeaseRevokeRequest;
 import dev.akkad.machine.wire.pb.etcdserverpb.RequestHeader;
+import dev.akkad.machine.wire.pb.tenantpb.TenantChange;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -222,7 +224,7 @@ public final class EntryCodec {
             return Requests.of(entry.getCompaction());
         }
         if (entry.hasLeaseGrant()) {
-            return Requests.of(entry.getLeaseGrant());
+            return MetaEntries.ownedGrant(entry);
         }
         if (entry.hasLeaseCheckpoint()) { // first, because such an entry also has a revocation
             return CheckpointEntries.of(entry.getLeaseCheckpoint());
@@ -232,6 +234,12 @@ public final class EntryCodec {
         }
         if (entry.hasAlarm()) {
             return Requests.of(entry.getAlarm());
+        }
+        ByteString tenant = OwnFields.find(entry, TenantMessages.ENTRY_FIELD);
+        if (tenant != null) {
+            TenantChange change = TenantChange.parseFrom(tenant);
+            KnownParts.requireAll(change);
+            return TenantMessages.ofEntry(change);
         }
         Request standby = StandbyMessages.of(entry);
         return standby == null ? membershipRequest(entry) : standby;

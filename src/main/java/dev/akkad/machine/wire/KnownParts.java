@@ -1,6 +1,7 @@
 package dev.akkad.machine.wire;
 
 import static dev.akkad.machine.wire.pb.etcdserverpb.InternalRaftRequest.AUTHENTICATE_FIELD_NUMBER;
+import static dev.akkad.machine.wire.pb.etcdserverpb.InternalRaftRequest.CLUSTER_MEMBER_ATTR_SET_FIELD_NUMBER;
 import static dev.akkad.machine.wire.pb.etcdserverpb.InternalRaftRequest.DELETE_RANGE_FIELD_NUMBER;
 import static dev.akkad.machine.wire.pb.etcdserverpb.InternalRaftRequest.HEADER_FIELD_NUMBER;
 import static dev.akkad.machine.wire.pb.etcdserverpb.InternalRaftRequest.LEASE_GRANT_FIELD_NUMBER;
@@ -18,6 +19,7 @@ import dev.akkad.machine.wire.pb.etcdserverpb.Compare;
 import dev.akkad.machine.wire.pb.etcdserverpb.InternalRaftRequest;
 import dev.akkad.machine.wire.pb.etcdserverpb.RequestOp;
 import dev.akkad.machine.wire.pb.etcdserverpb.TxnRequest;
+import dev.akkad.machine.wire.pb.membershippb.ClusterMemberAttrSetRequest;
 import dev.akkad.machine.wire.pb.membershippb.ClusterVersionSetRequest;
 import dev.akkad.machine.wire.pb.standbypb.ReplayedRevision;
 import dev.akkad.machine.wire.pb.standbypb.StandbyChange;
@@ -45,14 +47,30 @@ final class KnownParts {
     private static boolean isFlatAndKnown(InternalRaftRequest entry) {
         return entry.hasPut() && hasOnly(entry, PUT_FIELD_NUMBER, entry.getPut())
                 || entry.hasDeleteRange() && hasOnly(entry, DELETE_RANGE_FIELD_NUMBER, entry.getDeleteRange())
-                || entry.hasLeaseGrant() && hasOnly(entry, LEASE_GRANT_FIELD_NUMBER, entry.getLeaseGrant())
+                || entry.hasLeaseGrant() && isKnownGrant(entry)
                 || entry.hasLeaseRevoke() && hasOnly(entry, LEASE_REVOKE_FIELD_NUMBER, entry.getLeaseRevoke())
                 || entry.hasAuthenticate() && hasOnly(entry, AUTHENTICATE_FIELD_NUMBER, entry.getAuthenticate());
     }
 
-    /** Whether the entry consists of the known fields of its header and of this request. */
+    /** A grant may come with its owner; see {@link MetaEntries#withOwner}. */
+    private static boolean isKnownGrant(InternalRaftRequest entry) {
+        ClusterMemberAttrSetRequest owner = entry.getClusterMemberAttrSet();
+        int ownerBytes = entry.hasClusterMemberAttrSet()
+                ? CodedOutputStream.computeMessageSize(CLUSTER_MEMBER_ATTR_SET_FIELD_NUMBER, owner)
+                : 0;
+        return hasOnly(entry, LEASE_GRANT_FIELD_NUMBER, entry.getLeaseGrant(), ownerBytes)
+                && owner.getUnknownFields().isEmpty()
+                && owner.getMemberAttributes().getUnknownFields().isEmpty();
+    }
+
     private static boolean hasOnly(InternalRaftRequest entry, int field, Message request) {
-        int bytes = CodedOutputStream.computeMessageSize(HEADER_FIELD_NUMBER, entry.getHeader())
+        return hasOnly(entry, field, request, 0);
+    }
+
+    /** Whether the entry consists of the known fields of its header and of this request, and of so many bytes more. */
+    private static boolean hasOnly(InternalRaftRequest entry, int field, Message request, int otherBytes) {
+        int bytes = otherBytes
+                + CodedOutputStream.computeMessageSize(HEADER_FIELD_NUMBER, entry.getHeader())
                 + CodedOutputStream.computeMessageSize(field, request);
         return entry.hasHeader()
                 && entry.getSerializedSize() == bytes
@@ -99,7 +117,7 @@ final class KnownParts {
     }
 
     /** Checks a message of any type recursively, by reflection. */
-    private static void requireAll(MessageOrBuilder message) {
+    static void requireAll(MessageOrBuilder message) {
         requireFields(message);
         message.getAllFields().forEach((field, value) -> {
             List<?> values = field.isRepeated() ? (List<?>) value : List.of(value);
@@ -119,7 +137,8 @@ final class KnownParts {
         }
         for (int field : message.getUnknownFields().asMap().keySet()) {
             boolean isOurs = message instanceof ClusterVersionSetRequest && field == ProtocolField.NUMBER
-                    || message instanceof InternalRaftRequest && field == StandbyMessages.ENTRY_FIELD;
+                    || message instanceof InternalRaftRequest
+                            && (field == StandbyMessages.ENTRY_FIELD || field == TenantMessages.ENTRY_FIELD);
             if (!isOurs) {
                 throw new NewerProtocolException("the log holds a %s with a field %d"
                         .formatted(message.getDescriptorForType().getName(), field));

@@ -3,6 +3,9 @@ package dev.akkad.machine.wire;
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.lineage.Lineage;
 import dev.akkad.machine.request.Request;
+import dev.akkad.machine.wire.pb.etcdserverpb.InternalRaftRequest;
+import dev.akkad.machine.wire.pb.membershippb.Attributes;
+import dev.akkad.machine.wire.pb.membershippb.ClusterMemberAttrSetRequest;
 import java.util.HexFormat;
 import java.util.List;
 
@@ -36,6 +39,21 @@ final class MetaEntries {
 
     static Request.PublishMember of(Request.PauseAutopilot pause) {
         return new Request.PublishMember(0, PAUSED + pause.isPaused(), List.of());
+    }
+
+    /** A grant names its owner in such a publication beside it, which release 0.3.0 does not look at. */
+    static InternalRaftRequest.Builder withOwner(InternalRaftRequest.Builder grant, String owner) {
+        return owner.isEmpty()
+                ? grant
+                : grant.setClusterMemberAttrSet(ClusterMemberAttrSetRequest.newBuilder()
+                        .setMemberAttributes(Attributes.newBuilder().setName(owner)));
+    }
+
+    static Request.LeaseGrant ownedGrant(InternalRaftRequest entry) {
+        return new Request.LeaseGrant(
+                entry.getLeaseGrant().getID(),
+                entry.getLeaseGrant().getTTL(),
+                entry.getClusterMemberAttrSet().getMemberAttributes().getName());
     }
 
     /** The request that {@code publish} carries, or else itself. */

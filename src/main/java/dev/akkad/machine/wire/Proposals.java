@@ -36,7 +36,7 @@ final class Proposals {
             case Request.DeleteRange delete -> entry.setDeleteRange(of(delete));
             case Request.Txn txn -> entry.setTxn(of(txn));
             case Request.Compact compact -> entry.setCompaction(of(compact));
-            case Request.LeaseGrant grant -> entry.setLeaseGrant(of(grant));
+            case Request.LeaseGrant grant -> MetaEntries.withOwner(entry.setLeaseGrant(of(grant)), grant.owner());
             case Request.LeaseRevoke revoke -> entry.setLeaseRevoke(of(revoke));
             case Request.LeaseCheckpoint checkpoint -> CheckpointEntries.into(entry, checkpoint);
             case Request.ReportBackup report -> CheckpointEntries.backupInto(entry, report);

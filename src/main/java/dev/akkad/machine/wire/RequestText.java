@@ -2,6 +2,7 @@ package dev.akkad.machine.wire;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.mvcc.KeyRange;
+import dev.akkad.machine.request.AuthRequest;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.StandbyRequest;
 import java.util.List;
@@ -69,6 +70,9 @@ public final class RequestText {
         } else if (request instanceof Request.LeaseGrant grant) {
             number("TTL", grant.ttlSeconds());
             number("ID", grant.id());
+            bytes("owner", Bytes.utf8(grant.owner()));
+        } else if (request instanceof AuthRequest.TenantChange change) {
+            bytes("name", Bytes.utf8(change.name()));
         } else if (request instanceof Request.LeaseRevoke revoke) {
             number("ID", revoke.id());
         } else if (request instanceof StandbyRequest.Transition transition) {

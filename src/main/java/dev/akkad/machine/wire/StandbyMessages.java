@@ -2,10 +2,10 @@ package dev.akkad.machine.wire;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.UnknownFieldSet;
 import dev.akkad.base.Checks;
 import dev.akkad.machine.auth.Accounts;
 import dev.akkad.machine.auth.Role;
+import dev.akkad.machine.auth.Tenant;
 import dev.akkad.machine.auth.User;
 import dev.akkad.machine.lease.Leases;
 import dev.akkad.machine.request.Request;
@@ -35,11 +35,7 @@ public final class StandbyMessages {
     private StandbyMessages() {}
 
     static InternalRaftRequest.Builder into(InternalRaftRequest.Builder entry, StandbyRequest.Change change) {
-        UnknownFieldSet.Field field = UnknownFieldSet.Field.newBuilder()
-                .addLengthDelimited(of(change).toByteString())
-                .build();
-        return entry.setUnknownFields(
-                UnknownFieldSet.newBuilder().addField(ENTRY_FIELD, field).build());
+        return OwnFields.into(entry, ENTRY_FIELD, of(change));
     }
 
     private static StandbyChange of(StandbyRequest.Change change) {
@@ -55,11 +51,11 @@ public final class StandbyMessages {
 
     /** Null if the entry is of another kind. */
     static StandbyRequest.@Nullable Change of(InternalRaftRequest entry) throws InvalidProtocolBufferException {
-        List<ByteString> found = entry.getUnknownFields().getField(ENTRY_FIELD).getLengthDelimitedList();
-        if (found.isEmpty()) {
+        ByteString found = OwnFields.find(entry, ENTRY_FIELD);
+        if (found == null) {
             return null;
         }
-        StandbyChange change = StandbyChange.parseFrom(found.get(0));
+        StandbyChange change = StandbyChange.parseFrom(found);
         KnownParts.require(change);
         return of(change);
     }
@@ -148,7 +144,10 @@ public final class StandbyMessages {
                         .map(Role::decode)
                         .toList());
         Checks.require(accounts.user("") == null && accounts.role("") == null, "a user or role has no name");
-        return accounts;
+        return accounts.withTenants(records.getTenantsList().stream()
+                .map(ByteStrings::bytes)
+                .map(Tenant::decode)
+                .toList());
     }
 
     public static AccountRecords of(Accounts accounts) {
@@ -156,6 +155,7 @@ public final class StandbyMessages {
                 AccountRecords.newBuilder().setEnabled(accounts.isEnabled()).setRevision(accounts.revision());
         accounts.users().forEach(user -> records.addUsers(ByteStrings.of(user.encode())));
         accounts.roles().forEach(role -> records.addRoles(ByteStrings.of(role.encode())));
+        accounts.tenants().forEach(tenant -> records.addTenants(ByteStrings.of(tenant.encode())));
         return records.build();
     }
 

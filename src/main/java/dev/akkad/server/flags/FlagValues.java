@@ -1,27 +1,22 @@
 package dev.akkad.server.flags;
 
+import dev.akkad.base.ByteCounts;
 import dev.akkad.base.input.GoDuration;
 import dev.akkad.base.input.GoText;
 import dev.akkad.base.input.Secrets;
 import dev.akkad.base.input.TypedPaths;
-import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The values from the command line, environment or configuration file, each validated on its own. */
 public final class FlagValues {
-    private static final Pattern SIZE = Pattern.compile("(\\d{1,19}(?:\\.\\d{1,9})?) ?([kmgt])(i?)b?");
-
     /** An upper bound, so that adding a clock reading or jitter in nanoseconds cannot overflow. */
     private static final Duration DURATION_MAX = Duration.ofDays(36_500);
 
@@ -48,18 +43,7 @@ public final class FlagValues {
         if ((flag.name().equals("feature-gates") || flag.name().equals("audit-skip-prefix")) && isSet(flag.name())) {
             return text(flag.name()) + "," + value;
         }
-        return flag.name().endsWith("-bytes") ? bytes(value) : value;
-    }
-
-    /** Expands a size suffix: {@code 2GB} uses powers of 1000, {@code 2GiB} powers of 1024. */
-    public static String bytes(String value) {
-        Matcher size = SIZE.matcher(value.toLowerCase(Locale.ROOT));
-        if (!size.matches()) {
-            return value;
-        }
-        BigDecimal unit =
-                BigDecimal.valueOf(size.group(3).isEmpty() ? 1000 : 1024).pow(" kmgt".indexOf(size.group(2)));
-        return new BigDecimal(size.group(1)).multiply(unit).toBigInteger().toString();
+        return flag.name().endsWith("-bytes") ? ByteCounts.expanded(value) : value;
     }
 
     /** A comma-separated value, without blanks, empty items and duplicates. */

@@ -4,6 +4,7 @@ import static dev.akkad.base.Checks.check;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.base.heap.HeapPlan;
+import dev.akkad.machine.lease.Lease;
 import dev.akkad.machine.mvcc.ChecksumVisitor;
 import dev.akkad.machine.mvcc.IndexCacheStorage;
 import dev.akkad.machine.mvcc.RecentLists;
@@ -200,7 +201,8 @@ public final class TableStore implements CheckpointStore {
 
     @Override
     public int length(Revision revision) {
-        int recordBytes = revisions.find(revision) == null ? tables.current().recordBytes(revision) : 0;
+        boolean isDurable = !revisions.isRemoved(revision) && revisions.find(revision) == null;
+        int recordBytes = isDurable ? tables.current().recordBytes(revision) : 0;
         return recordBytes > 0 ? recordBytes - RevisionCodec.LENGTH : CheckpointStore.super.length(revision);
     }
 
@@ -348,6 +350,7 @@ public final class TableStore implements CheckpointStore {
     @Override
     public synchronized void release() {
         buckets.map(Bucket.LEASE).clear();
+        buckets.map(Bucket.META).keySet().removeIf(Lease::isOwnerKey);
         durable = durable.withoutTables();
         tables.discardWhenClosed();
     }

@@ -47,6 +47,10 @@ import dev.akkad.machine.wire.pb.etcdserverpb.TxnResponse;
 import dev.akkad.machine.wire.pb.etcdserverpb.WatchResponse;
 import dev.akkad.machine.wire.pb.health.HealthCheckResponse;
 import dev.akkad.machine.wire.pb.standbypb.StandbyStatus;
+import dev.akkad.machine.wire.pb.tenantpb.LeaseOwnersResponse;
+import dev.akkad.machine.wire.pb.tenantpb.PrefixesResponse;
+import dev.akkad.machine.wire.pb.tenantpb.TenantChanged;
+import dev.akkad.machine.wire.pb.tenantpb.TenantList;
 import dev.akkad.machine.wire.pb.verdictpb.BackupReportResponse;
 import dev.akkad.machine.wire.pb.verdictpb.VerdictResponse;
 import java.util.UUID;
@@ -162,6 +166,18 @@ public final class Rpcs {
         public static long newStateId() {
             return UUID.randomUUID().getLeastSignificantBits();
         }
+    }
+
+    /** {@code tenantpb.Tenants} and {@code tenantpb.Usage}, which only akkad has. */
+    public static final class TenantCalls {
+        public static final Rpc<TenantChanged> CHANGE = Rpc.write("/tenantpb.Tenants/Change", TenantChanged.parser());
+        public static final Rpc<TenantList> LIST = Rpc.read("/tenantpb.Tenants/List", TenantList.parser());
+        public static final Rpc<PrefixesResponse> PREFIXES =
+                Rpc.read("/tenantpb.Usage/Prefixes", PrefixesResponse.parser());
+        public static final Rpc<LeaseOwnersResponse> LEASE_OWNERS =
+                Rpc.read("/tenantpb.Usage/LeaseOwners", LeaseOwnersResponse.parser());
+
+        private TenantCalls() {}
     }
 
     /** {@code verdictpb.Verdict}, which only akkad has. */

@@ -12,10 +12,12 @@ import dev.akkad.machine.wire.pb.standbypb.ReplayBatch;
 import dev.akkad.machine.wire.pb.standbypb.StandbyChange;
 import dev.akkad.machine.wire.pb.standbypb.StandbyMode;
 import dev.akkad.machine.wire.pb.standbypb.StandbyStatus;
+import dev.akkad.machine.wire.pb.tenantpb.TenantListRequest;
 import dev.akkad.tools.client.Deadline;
 import dev.akkad.tools.client.RpcException;
 import dev.akkad.tools.client.Rpcs.AuthCalls;
 import dev.akkad.tools.client.Rpcs.StandbyCalls;
+import dev.akkad.tools.client.Rpcs.TenantCalls;
 import dev.akkad.tools.parser.Failure;
 import java.util.List;
 import java.util.Map;
@@ -87,7 +89,22 @@ final class AkkadTarget implements Target {
 
     @Override
     public void copyAccounts(Accounts source) throws RpcException, BusyException, Failure, InterruptedException {
+        if (!source.tenants().isEmpty()) {
+            requireTenants();
+        }
         change(StandbyChange.newBuilder().setAccounts(StandbyMessages.of(source)));
+    }
+
+    /** A release without tenants would take the users and roles, and drop the tenants in silence. */
+    private synchronized void requireTenants() throws RpcException, Failure, InterruptedException {
+        try {
+            cluster.call(TenantCalls.LIST, TenantListRequest.newBuilder());
+        } catch (RpcException e) {
+            if (e.code() == GrpcCode.UNIMPLEMENTED) {
+                throw Failure.error("the source has tenants, and the target's release has none: upgrade the target");
+            }
+            throw e;
+        }
     }
 
     /** The transition to SERVING does that. */

@@ -200,6 +200,9 @@ final class EtcdTarget implements Target {
 
     @Override
     public void copyAccounts(Accounts source) throws RpcException, IOException, Failure, InterruptedException {
+        if (!source.tenants().isEmpty()) {
+            workspace.log("warning: etcd has no tenants, so their limits will not hold there; their users are copied");
+        }
         Accounts own;
         try (Cluster reader = cluster.copy()) {
             own = SnapshotAccounts.of(reader.currentMember(), workspace);

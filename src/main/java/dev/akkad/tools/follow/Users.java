@@ -11,8 +11,8 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Copies users and roles, which no watch reports, and keeps revisions from overtaking them: a deleted user must not
- * read on the target what was written after the deletion. Thread-safe.
+ * Copies users, roles and tenants, which no watch reports, and keeps revisions from overtaking them: a deleted user
+ * must not read on the target what was written after the deletion. Thread-safe.
  */
 final class Users implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(50);

@@ -114,7 +114,8 @@ public final class ClusterDirectory implements Closeable {
         if (witness != null) {
             witness.writeTo(draft);
         }
-        String shared = MemberFile.shared(plan.isForKubernetes());
+        String shared = MemberFile.shared(plan.isForKubernetes()) + MemberFile.LIMITS_SETTING;
+        draft.write(MemberFile.LIMITS, MemberFile.NO_LIMITS);
         draft.write(MemberFile.SHARED, witness == null ? shared : shared + WitnessPlan.SETTING);
         ClusterDirectory cluster = new ClusterDirectory(draft, layout, lifetime);
         cluster.found(plan.isForKubernetes());

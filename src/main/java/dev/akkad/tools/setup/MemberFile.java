@@ -100,6 +100,20 @@ final class MemberFile {
             audit-skip-prefix: /registry/leases/,/registry/masterleases/,/registry/events/
             """;
 
+    static final String LIMITS = "limits.yml";
+
+    /** Only a new directory gets it, because adding a setting to an older one would restart its members. */
+    static final String LIMITS_SETTING = """
+            # Members read this file again when it changes, so a limit on a client's rate needs no restart.
+            client-limits: %s
+            """.formatted(LIMITS);
+
+    static final String NO_LIMITS = """
+            # Limits on the rates of clients, one rule on each line, such as:
+            # - {client: batch, calls-per-second: 200, bytes-per-second: 5MiB}
+            # After a change, run akkadutl update, and install the members' folders again.
+            """;
+
     private MemberFile() {}
 
     /** The first text of {@link #SHARED}. */

@@ -15,6 +15,7 @@ import { Raft } from './raft.js';
 import { link, useRoute } from './route.js';
 import { visible } from './text.js';
 import { ThemeButton } from './theme.js';
+import { Usage } from './usage.js';
 import { Disconnected, Findings, Starting, Status } from './verdict.js';
 import { Watches } from './watches.js';
 
@@ -24,7 +25,7 @@ function Lab(props) {
   return data && html`<${data.Lab} ...${props} />`;
 }
 
-const SCREENS = { Now, Keys, Clients, Watches, Leases, Raft, Actors };
+const SCREENS = { Now, Keys, Usage, Clients, Watches, Leases, Raft, Actors };
 const HEALTH_SCREENS = ['Now', 'Raft', 'Actors'];
 
 /** @param {ScreenProps} props */

@@ -7,6 +7,7 @@ const PATHS = {
   akkad: 'M1.5 13.5h13M4 9h8M6.5 4.5h3',
   Now: 'M1 8.5h3l2-6l4 11l2-5h3',
   Keys: 'M5 8a3 3 0 1 0 0 6a3 3 0 1 0 0-6M7.2 8.8L13.5 2.5M11.5 4.5l2.5 2.5',
+  Usage: `${CIRCLE}M8 1.5V8h6.5`,
   Clients: 'M3 3h10v7.5H3zM1 13h14',
   Watches: 'M1 8q7-9 14 0q-7 9-14 0M8 6.5a1.5 1.5 0 1 0 0 3a1.5 1.5 0 1 0 0-3',
   Leases: `${CIRCLE}M8 4.5V8l2.5 1.5`,

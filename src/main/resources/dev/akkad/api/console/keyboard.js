@@ -2,7 +2,7 @@ import { html } from './preact.js';
 import { go, link } from './route.js';
 
 const HELP = [
-  ['g n, g k, g c, g w, g l, g r, g a, g x', 'go to Now, Keys, Clients, Watches, Leases, Raft, Actors, Lab'],
+  ['g n, g k, g u, g c, g w, g l, g r, g a, g x', 'go to Now, Keys, Usage, Clients, Watches, Leases, Raft, Actors, Lab'],
   ['j, k, Enter', 'next row, previous row, open it'],
   ['Escape', 'leave a field, close a key, go up a folder'],
   ['/, n, r', 'find keys, next page, refresh'],
@@ -11,7 +11,9 @@ const HELP = [
   ['+, -', 'zoom the timeline of a trace'],
   ['t, ?', 'dark or light, this list'],
 ];
-const SCREENS = { n: 'now', k: 'keys', c: 'clients', w: 'watches', l: 'leases', r: 'raft', a: 'actors', x: 'lab' };
+const SCREENS = {
+  n: 'now', k: 'keys', u: 'usage', c: 'clients', w: 'watches', l: 'leases', r: 'raft', a: 'actors', x: 'lab',
+};
 
 export const Help = () => html`<section aria-labelledby="help">
   <h2 id="help">Keyboard</h2>

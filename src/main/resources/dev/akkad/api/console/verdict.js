@@ -2,13 +2,11 @@
 /** @import { Disconnection, Finding, Line, ScreenProps, Startup } from './model.js' */
 import { html, useRef, useState } from './preact.js';
 import { Icon } from './icons.js';
-import { useAnswer } from './load.js';
 import { pageOf } from './members.js';
-import { Answer, AsOf, Key } from './parts.js';
-import { count, dateTime, decode, number, size, span, visible } from './text.js';
+import { count, dateTime, number, span, visible } from './text.js';
+import { LargestFolders } from './usage.js';
 
 const SPACE_KINDS = ['no-space', 'near-quota'];
-const REFRESH_MILLIS = 2000;
 
 /** @param {{now: Line}} props */
 export function Status({ now: { verdict, findings } }) {
@@ -44,17 +42,6 @@ function OtherPages({ now }) {
     <dd class="links">${others.map((member) => html`<a href=${pageOf(member)}>${visible(member.name)}</a>`)}</dd>`;
 }
 
-/** The member repeats its last count for a while if counting is slow. */
-function Largest() {
-  const answer = useAnswer('largest', {}, { everyMillis: REFRESH_MILLIS });
-  /** @param {{folders: {name: string, bytes: number}[], outdated?: number}} largest */
-  const view = ({ folders, outdated }) => html`${folders.map(({ name, bytes }) =>
-      html`<p>${name ? html`<${Key} bytes=${decode(name)} />` : 'all others'} ${size(bytes)}</p>`)}
-    <${AsOf} at=${outdated}>The keys have changed since.<//>`;
-  return html`<dt>Largest folders</dt>
-    <dd><${Answer} of=${answer} denied="To see them, you need to be able to read all keys.">${view}<//></dd>`;
-}
-
 /** @param {{finding: Finding, live: ScreenProps['live'], startsOpen: boolean}} props */
 function Card({ finding, live: { now, restriction }, startsOpen }) {
   const { kind, severity, title, headline, since, because, advice } = finding;
@@ -71,7 +58,7 @@ function Card({ finding, live: { now, restriction }, startsOpen }) {
     ${isOpen && html`<dl>
       <dt>Since</dt><dd>${dateTime(since)}</dd>
       ${because.length > 0 && html`<dt>Why</dt><dd>${because.map((text) => html`<p>${visible(text)}</p>`)}</dd>`}
-      ${SPACE_KINDS.includes(kind) && !restriction && html`<${Largest} />`}
+      ${SPACE_KINDS.includes(kind) && !restriction && html`<${LargestFolders} />`}
       ${advice.length > 0 && html`<dt>What to do</dt>
         <dd>${advice.map(({ text, commands }) => html`<p>${visible(text)}</p>
           ${commands.map((line) => html`<${Command} line=${line} />`)}`)}</dd>`}

@@ -9,6 +9,7 @@ import dev.akkad.member.health.verdict.BackupState;
 import dev.akkad.member.health.verdict.ClusterView;
 import dev.akkad.member.health.verdict.Finding;
 import dev.akkad.member.health.verdict.MemberView;
+import dev.akkad.member.health.verdict.Takers;
 import dev.akkad.raft.WitnessState;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,7 +79,8 @@ final class ChangesTest {
                 Lineage.UNKNOWN,
                 new TreeMap<>(),
                 witness,
-                Optional.empty());
+                Optional.empty(),
+                Takers.NONE);
         return new Changes.State(
                 view, List.of(), List.of(new Finding(kind, "why", 0, List.of(), List.of(), List.of())));
     }

@@ -84,7 +84,7 @@ final class MetricsReferenceTest {
             metrics.listenToCollector(member);
             addFeatures();
             addCalls();
-            return new String(metrics.scrape(), StandardCharsets.UTF_8);
+            return new String(metrics.scrape(""), StandardCharsets.UTF_8);
         } finally {
             metrics.close();
         }

@@ -10,7 +10,7 @@ class MetricsTest {
     private final Metrics metrics = new Metrics(ServerVersion.DEFAULT);
 
     private List<String> lines(String prefix) {
-        String page = new String(metrics.scrape(), StandardCharsets.UTF_8);
+        String page = new String(metrics.scrape(""), StandardCharsets.UTF_8);
         return page.lines().filter(line -> line.startsWith(prefix)).toList();
     }
 

@@ -64,6 +64,9 @@ final class Cases {
         all.put("Election.Leader", answer(ELECTION, LARGE));
         all.put("Election.Observe", new Case(ELECTION, LARGE, true, true));
         all.put("Health.Watch", new Case("{}", 5, true, false));
+        all.put("Tenants.List", answer("{}", 0));
+        all.put("Usage.Prefixes", answer("{'separator': '%s', 'depth': 9, 'limit': 999}".formatted(base64("n")), 1000));
+        all.put("Usage.LeaseOwners", answer("{'owner': '127.0.0.1'}", 4L * LEASES));
         // What these answer has a few fields, whatever is asked and whatever the member holds.
         String few = """
                 KV.Compact Lease.LeaseGrant Lease.LeaseRevoke Lock.Unlock Election.Proclaim Election.Resign
@@ -73,7 +76,7 @@ final class Cases {
                 Auth.Authenticate Auth.UserAdd Auth.UserDelete Auth.UserChangePassword Auth.UserGrantRole
                 Auth.UserRevokeRole Auth.RoleAdd Auth.RoleDelete Auth.RoleGrantPermission Auth.RoleRevokePermission
                 Health.Check Health.List Clients.Top Clients.Audit Verdict.Get Verdict.ReportBackup Autopilot.Status
-                Autopilot.Pause Autopilot.HandOver Standby.Status Standby.Change""";
+                Autopilot.Pause Autopilot.HandOver Standby.Status Standby.Change Tenants.Change""";
         Pattern.compile("\\s").splitAsStream(few).forEach(method -> all.put(method, answer("{}", 0)));
         return all;
     }
@@ -91,7 +94,7 @@ final class Cases {
         all.put("GET /api/follow", new Case(prefix, 10, true, false));
         all.put("GET /api/now", new Case("", 10, true, false));
         all.put("POST /api/lab/", answer("heal", 0));
-        Stream.of("actors", "largest", "clients", "watches", "lab")
+        Stream.of("actors", "largest", "tenants", "owners", "clients", "watches", "lab")
                 .forEach(name -> all.put("GET /api/" + name, answer("", 0)));
         Stream.of("login", "logout").forEach(name -> all.put("POST /api/" + name, answer("", 0)));
         return all;

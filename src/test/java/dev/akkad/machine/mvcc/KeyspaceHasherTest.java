@@ -249,7 +249,7 @@ class KeyspaceHasherTest {
                 .map(Written::revision)
                 .toList();
         List<Revision> stored = new ArrayList<>();
-        keyspace.heads(head -> stored.add(head.revision()));
+        store.scanHeads(0, Long.MAX_VALUE, head -> stored.add(head.revision()));
         assertThat(stored).isEqualTo(kept);
     }
 

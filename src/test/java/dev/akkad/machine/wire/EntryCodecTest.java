@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.UnknownFieldSet;
 import dev.akkad.Damage;
 import dev.akkad.base.Bytes;
+import dev.akkad.machine.auth.Amounts;
 import dev.akkad.machine.auth.Permission;
 import dev.akkad.machine.lease.Checkpoint;
 import dev.akkad.machine.mvcc.KeyRange;
 import dev.akkad.machine.request.AuthRequest;
+import dev.akkad.machine.request.Capacity;
 import dev.akkad.machine.request.Downgrade;
 import dev.akkad.machine.request.LastBackup;
 import dev.akkad.machine.request.NewerProtocolException;
@@ -57,6 +59,10 @@ final class EntryCodecTest {
                 new Request.Txn(List.of(), List.of(), List.of()),
                 new Request.Compact(7, true),
                 new Request.LeaseGrant(-9, 60),
+                new Request.LeaseGrant(7, 60, "history=é"),
+                new AuthRequest.TenantAdd("a", Bytes.of(0xff), new Amounts(0, 1, 2), true, new Capacity(3, 4, true)),
+                new AuthRequest.TenantUpdate("a", new Amounts(Amounts.UNLIMITED, Amounts.UNCHANGED, 0), Capacity.ANY),
+                new AuthRequest.TenantRemove("a"),
                 new Request.LeaseRevoke(Long.MAX_VALUE),
                 new Request.LeaseCheckpoint(9, List.of(new Checkpoint(-7, 30), Checkpoint.clearing(8))),
                 new Request.Alarm(Request.Alarm.Action.DEACTIVATE, -1, Request.AlarmType.CORRUPT),

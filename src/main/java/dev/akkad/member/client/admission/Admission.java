@@ -4,6 +4,7 @@ import dev.akkad.base.Bytes;
 import dev.akkad.base.heap.Reservation;
 import dev.akkad.machine.Applied;
 import dev.akkad.machine.Machine;
+import dev.akkad.machine.auth.Amounts;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Principal;
@@ -20,17 +21,20 @@ import dev.akkad.member.keyspace.state.MachineState;
 import dev.akkad.member.peer.state.DeleteRoom;
 import dev.akkad.member.runtime.MemberContext;
 import dev.akkad.member.runtime.environment.MemberEnvironment;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Admits a write to the intake of proposals, or refuses it: for overload, for lack of space or heap, or because a peer
- * could not take its entry. Thread-safe.
+ * Admits a write to the intake of proposals, or refuses it: for overload, for lack of space or heap, at a tenant's
+ * limit, or because a peer could not take its entry. Thread-safe.
  */
 public final class Admission {
     public final Alarms alarms;
     public final HeapRoom heapRoom;
+    public final TenantRoom tenantRoom;
+    public final TenantChanges tenantChanges;
 
     private final MemberEnvironment env;
     private final RaftState raftState;
@@ -51,6 +55,8 @@ public final class Admission {
         this.deleteRoom = member.peerState().deleteRoom;
         this.wakeRaft = wakeRaft;
         this.heapRoom = new HeapRoom(member);
+        this.tenantRoom = new TenantRoom(machineState::machine, env.clock());
+        this.tenantChanges = new TenantChanges(env.settings(), member.peerState().protocols, heapRoom);
         this.alarms = new Alarms(env.settings(), machineState, this::proposeUnchecked);
     }
 
@@ -66,6 +72,13 @@ public final class Admission {
         Request request = withLeaseDefaults(asked);
         if (isOverloaded() && !Releases.mayReleaseLock(request)) {
             refuse(reply, EtcdError.TOO_MANY_REQUESTS);
+            return;
+        }
+        // Before the checks of the disk and the quota, because a tenant's excess must raise no alarm.
+        Map<String, Amounts> growth = machine.tenants().growth(request);
+        EtcdError ofTenant = refusalOfTenant(machine, principal, request, growth);
+        if (ofTenant != null) {
+            refuse(reply, ofTenant);
             return;
         }
         if (machineState.spaceLow() && Machine.cost(request) > 0 && !passesLowSpace(machine, request)) {
@@ -87,24 +100,35 @@ public final class Admission {
             return;
         }
         HeapRoom.Cost cost = heapRoom.cost(machine, request, payload.length());
-        Proposal proposal = new Proposal(id, payload);
+        Checked write = new Checked(principal, request, new Proposal(id, payload), cost, growth);
         if (cost.deleteBytes() <= HeapRoom.SMALL_BYTES) {
-            enqueueIfRoom(machine, principal, request, proposal, cost, reply);
+            enqueueIfRoom(machine, write, reply);
             return;
         }
         synchronized (this) { // or two large deletes could each take the same room
-            enqueueIfRoom(machine, principal, request, proposal, cost, reply);
+            enqueueIfRoom(machine, write, reply);
         }
     }
 
-    private void enqueueIfRoom(
-            Machine machine,
-            Principal principal,
-            Request request,
-            Proposal proposal,
-            HeapRoom.Cost cost,
-            Reply<Outcome> reply) {
-        EtcdError refusal = heapRoom.refusal(machine, principal, request, cost);
+    private @Nullable EtcdError refusalOfTenant(
+            Machine machine, Principal principal, Request request, Map<String, Amounts> growth) {
+        String full = growth.isEmpty() ? null : TenantRoom.exceeded(machine, growth);
+        if (full == null) {
+            return tenantChanges.refusal(machine, principal, request);
+        }
+        // A stranger must not learn that the tenant is full.
+        return Objects.requireNonNullElseGet(
+                machine.refusal(principal, request), () -> tenantRoom.refusal(full, growth));
+    }
+
+    /** A write that only needs room in the heap and on the disks. @param growth what it adds to each tenant */
+    private record Checked(
+            Principal principal, Request request, Proposal proposal, HeapRoom.Cost cost, Map<String, Amounts> growth) {}
+
+    private void enqueueIfRoom(Machine machine, Checked write, Reply<Outcome> reply) {
+        Principal principal = write.principal();
+        Request request = write.request();
+        EtcdError refusal = heapRoom.refusal(machine, principal, request, write.cost());
         if (refusal != null) {
             refuse(reply, refusal);
             return;
@@ -118,10 +142,24 @@ public final class Admission {
             return;
         }
         PendingRequests.Waiting waiting = waiting(
-                        proposal, release.equals(DeleteRoom.UNRESERVED) ? reply : new Releasing(reply, release))
-                .growing(cost.bytes());
-        if (inFlight.pending.admit(Releases.isRelease(request) ? waiting.releasing() : waiting)) {
-            inFlight.proposals.offer(proposal, wakeRaft);
+                        write.proposal(), release.equals(DeleteRoom.UNRESERVED) ? reply : new Releasing(reply, release))
+                .growing(write.cost().bytes());
+        enqueue(Releases.isRelease(request) ? waiting.releasing() : waiting, write.proposal(), write.growth());
+    }
+
+    private void enqueue(PendingRequests.Waiting waiting, Proposal proposal, Map<String, Amounts> growth) {
+        if (growth.isEmpty()) {
+            if (inFlight.pending.admit(waiting)) {
+                inFlight.proposals.offer(proposal, wakeRaft);
+            }
+            return;
+        }
+        TenantRoom.Write write = new TenantRoom.Write(
+                growth,
+                () -> inFlight.proposals.offer(proposal, wakeRaft),
+                error -> inFlight.refuse(proposal.id(), error));
+        if (inFlight.pending.admit(waiting.endingWith(() -> tenantRoom.end(write)))) {
+            tenantRoom.begin(write);
         }
     }
 
@@ -171,7 +209,7 @@ public final class Admission {
         if (request instanceof Request.LeaseGrant grant) {
             long id = grant.id() != 0 ? grant.id() : Math.max(1, env.nextId() & Long.MAX_VALUE);
             long ttl = Math.max(grant.ttlSeconds(), env.settings().timing().leaseTtlSecondsMin());
-            return new Request.LeaseGrant(id, ttl);
+            return new Request.LeaseGrant(id, ttl, grant.owner());
         }
         return request;
     }

@@ -35,7 +35,7 @@ public final class HeapRoom {
     static final int PASSES_MAX = 64;
 
     private static final Logger LOG = LoggerFactory.getLogger(HeapRoom.class);
-    private static final Bytes KUBERNETES_COMPACTION_KEY = Bytes.utf8("compact_rev_key");
+    static final Bytes KUBERNETES_COMPACTION_KEY = Bytes.utf8("compact_rev_key");
     private static final long VOTERS_KEPT_MILLIS = 100;
 
     /** What a request may add to the account. @param copyBytes the room that it needs only on its way */
@@ -115,7 +115,7 @@ public final class HeapRoom {
                     : refusalOfStandby(machine, principal, request, fullest);
         }
         int shares = heaps.members();
-        long needed = cost.growthBytes() + cost.copyBytes();
+        long needed = cost.growthBytes() + cost.copyBytes() + marginBytes(machine, request, fullest);
         boolean growthFits = needed == 0 || shares * inFlight + needed <= fullest.roomBytes(own);
         boolean deletesFit = cost.deleteBytes() == 0
                 || deletesFit(machine, fullest, request, shares * (inFlight + cost.deleteBytes()), cost);
@@ -129,8 +129,22 @@ public final class HeapRoom {
         if (deletesFit && !fullest.plan().isNearLimit(fullest.dataBytes(own) + needed)) {
             return EtcdError.TOO_MANY_REQUESTS; // only the writes in flight are too many
         }
-        log(fullest, own);
+        log(request, fullest, own);
         return growthFits ? EtcdError.NO_HEAP_TO_DELETE : EtcdError.NO_SPACE;
+    }
+
+    private static long marginBytes(Machine machine, Request request, PeerHeap fullest) {
+        return request instanceof Request.LeaseGrant grant
+                ? fullest.plan().grantMarginBytes(machine.heap().leaseBytesOf(grant.owner()))
+                : 0;
+    }
+
+    /** The limit of the data on the voter with the smallest heap. */
+    long limitBytes(Machine machine) {
+        return voters(machine).heaps().stream()
+                .mapToLong(heap -> heap.plan().limitBytes())
+                .min()
+                .orElse(env.heap().plan().limitBytes());
     }
 
     /**
@@ -144,7 +158,7 @@ public final class HeapRoom {
     }
 
     private EtcdError refusalOfStandby(Machine machine, Principal principal, Request request, PeerHeap fullest) {
-        log(fullest, machine.heap().bytes());
+        log(request, fullest, machine.heap().bytes());
         return Objects.requireNonNullElse(machine.refusal(principal, request), EtcdError.NO_SPACE);
     }
 
@@ -193,14 +207,17 @@ public final class HeapRoom {
                 : request instanceof Request.Put put && put.key().equals(KUBERNETES_COMPACTION_KEY);
     }
 
-    private void log(PeerHeap fullest, long ownBytes) {
+    private void log(Request request, PeerHeap fullest, long ownBytes) {
         if (lines.admits(env.clock().monotonicMillis())) {
             LOG.warn(
                     "refused a write for lack of heap on member {}, where the data take {} and their limit is {};"
-                            + " compact, delete keys in parts, or start that member with {}",
+                            + " {}, or start that member with {}",
                     Long.toHexString(fullest.memberId()),
                     ByteCounts.text(fullest.dataBytes(ownBytes)),
                     ByteCounts.text(fullest.plan().limitBytes()),
+                    request instanceof Request.LeaseGrant
+                            ? "lease grants are refused before puts, so see akkadctl lease owners"
+                            : "compact, delete keys in parts",
                     HeapPlan.advisedOption(
                             Math.max(fullest.dataBytes(ownBytes), fullest.plan().limitBytes())));
         }

@@ -9,13 +9,16 @@ import dev.akkad.machine.request.Outcome;
 import dev.akkad.member.client.AutopilotStatus;
 import dev.akkad.member.client.Diagnosis;
 import dev.akkad.member.client.Member;
+import dev.akkad.member.client.Occupancy;
 import dev.akkad.member.client.Reply;
+import dev.akkad.member.client.admission.Admission;
 import dev.akkad.member.client.auth.Credentials;
 import dev.akkad.member.consensus.state.LogTail;
 import dev.akkad.member.health.MemberReports;
 import dev.akkad.member.health.ReportExchange;
 import dev.akkad.member.health.verdict.BackupState;
 import dev.akkad.member.health.verdict.ClusterView;
+import dev.akkad.member.health.verdict.Takers;
 import dev.akkad.member.peer.state.PeerReports;
 import dev.akkad.member.runtime.MemberContext;
 import dev.akkad.member.runtime.settings.MemberSettings;
@@ -64,10 +67,25 @@ public final class Inspection implements Diagnosis {
     }
 
     @Override
-    public Supplier<ClusterView> survey() {
+    public Supplier<ClusterView> survey(String viewer) {
         long asked = clock().monotonicMillis();
         node.exchange.askPeers();
-        return () -> new Observer(member, node, asked).look();
+        return () -> new Observer(member, node, asked).look(takers(viewer));
+    }
+
+    @Override
+    public Optional<Occupancy> occupancy(String viewer) {
+        Admission admission = node.admission;
+        return Optional.ofNullable(node.machine())
+                .map(machine -> new Occupancy(
+                        machine,
+                        viewer,
+                        admission.tenantRoom::withLastRefusal,
+                        () -> admission.tenantChanges.capacity(machine)));
+    }
+
+    private Takers takers(String viewer) {
+        return occupancy(viewer).map(Occupancy::takers).orElse(Takers.NONE);
     }
 
     @Override
@@ -89,9 +107,9 @@ public final class Inspection implements Diagnosis {
                 settings().reconfiguration().learnersMax());
     }
 
-    /** From the reports at hand; see {@link ReportExchange#askPeers}. */
+    /** What anybody may see, from the reports at hand; see {@link ReportExchange#askPeers}. */
     public ClusterView view() {
-        return new Observer(member, node, clock().monotonicMillis() - PeerReports.CURRENT_MILLIS).look();
+        return new Observer(member, node, clock().monotonicMillis() - PeerReports.CURRENT_MILLIS).look(takers(""));
     }
 
     /** This member's role and the end of its log. */

@@ -7,6 +7,7 @@ import dev.akkad.base.Bytes;
 import dev.akkad.base.heap.HeapPool;
 import dev.akkad.base.heap.ReadPins;
 import dev.akkad.machine.Machine;
+import dev.akkad.machine.lease.Lease;
 import dev.akkad.machine.request.AuthRequest;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.MemberChange;
@@ -348,13 +349,19 @@ public final class MemberNode implements Member {
         } else if (Machine.isReadOnly(request)) {
             read(caller, request, request instanceof AuthRequest ? endingAsProposal(reply) : reply);
         } else if (caller == Credentials.NOBODY) {
-            admission.propose(machine, Principal.NOBODY, request, reply);
+            propose(machine, Principal.NOBODY, request, reply);
         } else {
-            identified(
-                    caller,
-                    reply,
-                    (same, principal) -> admission.propose(same, same.proposer(principal, request), request, reply));
+            identified(caller, reply, (same, principal) -> propose(same, principal, request, reply));
         }
+    }
+
+    private void propose(Machine machine, Principal principal, Request request, Reply<Outcome> reply) {
+        Request owned = request;
+        if (request instanceof Request.LeaseGrant grant) {
+            String client = principal.user().isEmpty() ? reply.origin() : principal.user();
+            owned = new Request.LeaseGrant(grant.id(), grant.ttlSeconds(), Lease.ownerNamed(client));
+        }
+        admission.propose(machine, machine.proposer(principal, request), owned, reply);
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.akkad.member.client.MemberStatus;
 import dev.akkad.member.health.verdict.BackupState;
 import dev.akkad.member.health.verdict.ClusterView;
 import dev.akkad.member.health.verdict.MemberView;
+import dev.akkad.member.health.verdict.Takers;
 import dev.akkad.member.peer.codec.MemberReport;
 import dev.akkad.member.peer.state.PeerReports;
 import dev.akkad.member.runtime.MemberContext;
@@ -35,7 +36,7 @@ final class Observer {
         this.monotonic = member.env().clock().monotonicMillis();
     }
 
-    ClusterView look() {
+    ClusterView look(Takers takers) {
         MemberSettings settings = member.env().settings();
         MemberStatus status = node.status();
         MemberRecord self = new MemberRecord(
@@ -61,7 +62,8 @@ final class Observer {
                 member.peerState().histories.lineage(),
                 member.peerState().histories.foreign(),
                 member.raftState().witness(),
-                node.pair());
+                node.pair(),
+                takers);
     }
 
     BackupState backup() {

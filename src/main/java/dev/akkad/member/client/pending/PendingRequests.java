@@ -71,6 +71,7 @@ public final class PendingRequests {
         private boolean isDelete;
         private boolean isRenewal;
         private boolean isPaced;
+        private @Nullable Runnable onEnd;
         private volatile Reply<Outcome> reply;
         private volatile @Nullable Reservation reservation;
         private volatile @Nullable Handed handed;
@@ -93,6 +94,12 @@ public final class PendingRequests {
         /** Call before it is registered. @param heapBytes what its entry may add to the account of the heap */
         public Waiting growing(long heapBytes) {
             growthBytes = heapBytes;
+            return this;
+        }
+
+        /** Call before it is registered. The task runs once it is no longer pending, for whatever reason. */
+        public Waiting endingWith(Runnable task) {
+            onEnd = task;
             return this;
         }
 
@@ -256,6 +263,11 @@ public final class PendingRequests {
         waiting.reply = ANSWERED;
         waiting.reservation = null;
         waiting.handed = null;
+        Runnable onEnd = waiting.onEnd;
+        if (onEnd != null) {
+            waiting.onEnd = null;
+            onEnd.run();
+        }
         return reply;
     }
 

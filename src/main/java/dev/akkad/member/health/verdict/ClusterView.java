@@ -38,7 +38,8 @@ public record ClusterView(
         Lineage lineage,
         SortedMap<Long, Long> otherHistories,
         WitnessState witness,
-        Optional<PairStatus> pair) {
+        Optional<PairStatus> pair,
+        Takers takers) {
     /** @param cause what held this member up before it; empty = nothing */
     public record Election(long at, long term, String cause) {}
 

@@ -46,6 +46,7 @@ public record Finding(
         SLOW_DISK(Severity.WARNING, "Slow disk"),
         NEAR_QUOTA(Severity.WARNING, "Nearly full"),
         HEAP_NEARLY_FULL(Severity.WARNING, "Heap nearly full"),
+        TENANT_NEAR_LIMIT(Severity.WARNING, "Tenant nearly full"),
         BUDGET_FULL(Severity.WARNING, "Clients fill a budget"),
         LEARNER_GONE(Severity.WARNING, "Learner gone"),
         PEER_PORT_OPEN(Severity.WARNING, "Peer port open"),

@@ -18,6 +18,9 @@ record HeapRules(ClusterView seen) {
     /** With less history than this fraction of the data, a compaction is not worth advising. */
     private static final int HISTORY_SHARE_MIN = 50;
 
+    /** Leases are worth naming from this fraction of the data on, and keys are no longer when only as much is left. */
+    private static final int LEASE_SHARE_MIN = 10;
+
     List<Optional<Finding>> findings() {
         return List.of(ownHeaps(), smallestVoter(), fullBudgets());
     }
@@ -36,13 +39,33 @@ record HeapRules(ClusterView seen) {
                 .toList();
         String consequence = limiting.isEmpty()
                 ? "No write is refused for that, and a member exits when its heap is exhausted."
-                : "Puts will be refused when the data reach their limit.";
+                : "Lease grants will be refused first, and puts when the data reach their limit.";
         String headline = full.isEmpty()
                 ? "The heap of " + Words.names(members) + " is nearly full. " + consequence
                 : "The heap of " + Words.names(full) + " is full. Puts are refused; reads and deletes work.";
         Finding.Kind kind = full.isEmpty() ? Finding.Kind.HEAP_NEARLY_FULL : Finding.Kind.HEAP_FULL;
-        return Finding.about(
-                members, kind, headline, HeapRules::usage, advice(members).toArray(Advice[]::new));
+        List<String> because =
+                new ArrayList<>(members.stream().map(HeapRules::usage).toList());
+        if (hasManyLeases()) {
+            because.add(leases());
+        }
+        return Optional.of(new Finding(kind, headline, 0, members, because, advice(members)));
+    }
+
+    private boolean hasManyLeases() {
+        return seen.takers().leaseBytes() > seen.own().heapDataBytes() / LEASE_SHARE_MIN;
+    }
+
+    private String leases() {
+        Takers takers = seen.takers();
+        String owner = takers.largestOwner()
+                .filter(largest -> !largest.name().isEmpty())
+                .map(largest -> ", and the client %s holds %s"
+                        .formatted(largest.name(), Words.count(largest.leases(), "lease", "leases")))
+                .orElse("");
+        return "Of that, %s take %s%s."
+                .formatted(
+                        Words.count(takers.leases(), "lease", "leases"), ByteCounts.text(takers.leaseBytes()), owner);
     }
 
     /**
@@ -119,6 +142,14 @@ record HeapRules(ClusterView seen) {
         List<Advice> advice = new ArrayList<>();
         advice.add(restartAdvice(members, dataBytes));
         if (seen.mode() != StandbyState.Mode.SERVING) {
+            return advice;
+        }
+        if (hasManyLeases()) {
+            advice.add(Advice.of(
+                    "Or stop the client that leaks leases, and revoke them. This shows who holds them:",
+                    seen.command("lease owners")));
+        }
+        if (seen.takers().leaseBytes() > dataBytes - dataBytes / LEASE_SHARE_MIN) {
             return advice;
         }
         boolean hasHistory = seen.own().historyBytes() >= dataBytes / HISTORY_SHARE_MIN;

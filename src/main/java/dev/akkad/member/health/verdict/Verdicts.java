@@ -2,6 +2,7 @@ package dev.akkad.member.health.verdict;
 
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.StandbyState;
+import dev.akkad.machine.tenant.TenantUsage;
 import dev.akkad.member.health.verdict.Finding.Advice;
 import dev.akkad.member.health.verdict.Finding.Kind;
 import java.util.ArrayList;
@@ -12,6 +13,8 @@ import java.util.stream.Stream;
 
 /** Judges a view. */
 public final class Verdicts {
+    private static final int TENANTS_NAMED_MAX = 10;
+
     private Verdicts() {}
 
     /** All that holds, the worst first, and at most one finding of a kind. A good finding is the only one. */
@@ -26,7 +29,7 @@ public final class Verdicts {
                         new ExpiryRules(seen).findings(),
                         new GuardRules(seen).findings(),
                         new AutopilotRules(seen).findings(),
-                        List.of(corrupt(seen), cuttingOver(seen), notJudged(seen)))
+                        List.of(corrupt(seen), cuttingOver(seen), tenants(seen), notJudged(seen)))
                 .flatMap(List::stream)
                 .flatMap(Optional::stream)
                 .sorted(Comparator.comparing(Finding::kind))
@@ -87,6 +90,26 @@ public final class Verdicts {
                 "A cut-over has begun, and clients wait for its end.",
                 List.of(),
                 Advice.of("If its command has exited, run that again, or with --abort in place of --cut-over.")));
+    }
+
+    private static Optional<Finding> tenants(ClusterView seen) {
+        List<TenantUsage> near = seen.takers().tenants();
+        if (near.isEmpty()) {
+            return Optional.empty();
+        }
+        String subject = near.size() == 1
+                ? "The tenant " + near.getFirst().tenant().name() + " is"
+                : near.size() + " tenants are";
+        return Optional.of(Finding.of(
+                Kind.TENANT_NEAR_LIMIT,
+                subject + " at or near a limit. Writes beyond it are refused, and nobody else is affected.",
+                near.stream()
+                        .limit(TENANTS_NAMED_MAX)
+                        .flatMap(usage -> usage.warnings().stream())
+                        .toList(),
+                Advice.of(
+                        "Root can also raise a limit, with tenant update. See all limits:",
+                        seen.command("tenant list"))));
     }
 
     private static Optional<Finding> notJudged(ClusterView seen) {

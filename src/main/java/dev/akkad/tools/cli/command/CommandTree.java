@@ -2,6 +2,7 @@ package dev.akkad.tools.cli.command;
 
 import dev.akkad.tools.cli.command.auth.AuthCommands;
 import dev.akkad.tools.cli.command.auth.RoleCommands;
+import dev.akkad.tools.cli.command.auth.TenantCommands;
 import dev.akkad.tools.cli.command.auth.UserCommands;
 import dev.akkad.tools.cli.command.cluster.AutopilotCommands;
 import dev.akkad.tools.cli.command.cluster.EndpointCommands;
@@ -59,6 +60,7 @@ public final class CommandTree {
                         KubernetesCommands.KUBERNETES,
                         UserCommands.USER.or("u"), // unambiguous in etcdctl, which has no undo
                         RoleCommands.ROLE,
+                        TenantCommands.TENANT,
                         MirrorCommand.MAKE_MIRROR,
                         CheckCommands.CHECK,
                         StatusCommand.STATUS,

@@ -99,6 +99,22 @@ final class HeapRoomTest {
     }
 
     @Test
+    void grantsAreRefusedBeforePutsAndThoseOfTheLargestOwnerFirst() {
+        found(false, 0);
+        long id = 0;
+        while (submit(new Request.LeaseGrant(++id, 60, "leaker")) == null) {
+            assertThat(kit.machine.heap().bytes()).isLessThan(SMALL.limitBytes() / 100 * 86);
+        }
+        assertThat(submit(new Request.LeaseGrant(id, 60, "leaker"))).isEqualTo(EtcdError.NO_SPACE);
+
+        while (submit(new Request.LeaseGrant(++id, 60, "client" + id)) == null) {
+            assertThat(kit.machine.heap().bytes()).isLessThan(SMALL.limitBytes() / 100 * 96);
+        }
+        assertThat(kit.machine.heap().bytes()).isGreaterThan(SMALL.limitBytes() / 100 * 94);
+        assertThat(submit(PUT)).isNull();
+    }
+
+    @Test
     void aLearnerSetsNoLimit() {
         found(true, SMALL.limitBytes());
 

@@ -57,7 +57,8 @@ final class FailoverRulesTest {
                 Lineage.UNKNOWN,
                 new TreeMap<>(),
                 witness,
-                judge.isVoter ? Optional.of(status) : Optional.empty()));
+                judge.isVoter ? Optional.of(status) : Optional.empty(),
+                Takers.NONE));
         assertThat(findings).extracting(Finding::kind).containsExactly(kinds);
         return findings.stream().map(FailoverRulesTest::text).toList().toString();
     }

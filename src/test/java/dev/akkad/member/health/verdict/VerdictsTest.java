@@ -3,6 +3,7 @@ package dev.akkad.member.health.verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.base.heap.HeapPlan;
+import dev.akkad.machine.lease.Leases;
 import dev.akkad.machine.lineage.Lineage;
 import dev.akkad.machine.request.LastBackup;
 import dev.akkad.machine.request.Request;
@@ -36,6 +37,7 @@ final class VerdictsTest {
     private boolean isPaused;
     private final SortedMap<Long, Long> otherHistories = new TreeMap<>();
     private long compactRevision;
+    private Takers takers = Takers.NONE;
 
     private List<Finding> findings() {
         return Verdicts.of(new ClusterView(
@@ -53,7 +55,8 @@ final class VerdictsTest {
                 lineage,
                 otherHistories,
                 WitnessState.NONE,
-                Optional.empty()));
+                Optional.empty(),
+                takers));
     }
 
     private Finding says(Kind kind, String... phrases) {
@@ -388,7 +391,7 @@ final class VerdictsTest {
         m2.heapDataBytes = limit / 4 * 3;
         says(Kind.HEALTHY, "3 of 3");
         m2.heapDataBytes = limit / 10 * 9;
-        says(Kind.HEAP_NEARLY_FULL, "The heap of m2", "Puts will be refused", "Restart m2 with -Xmx384m");
+        says(Kind.HEAP_NEARLY_FULL, "The heap of m2", "puts when the data reach", "Restart m2 with -Xmx384m");
         m2.heapDataBytes = limit - 1000;
         assertThat(commands()).isEmpty();
         m1.inUseBytes = limit;
@@ -401,6 +404,19 @@ final class VerdictsTest {
         m1.enforcesHeap = true;
         m2.isVoter = false;
         says(Kind.HEAP_NEARLY_FULL, "No write is refused");
+    }
+
+    @Test
+    void leasesThatFillTheHeapAreNamedInPlaceOfTheKeys() {
+        long limit = new HeapPlan(64 << 20).limitBytes();
+        m1.enforcesHeap = true;
+        m1.heapBytes = 64 << 20;
+        m1.heapDataBytes = limit / 100 * 85;
+        takers = new Takers(List.of(), 20_000, limit / 100 * 84, Optional.of(new Leases.Owner("batch", 19_000)));
+
+        Finding finding = says(Kind.HEAP_NEARLY_FULL, "20,000 leases take", "the client batch holds 19,000 leases");
+        assertThat(commands()).containsExactly("here akkadctl lease owners");
+        assertThat(finding.advice().toString()).doesNotContain("delete keys");
     }
 
     @Test

@@ -19,7 +19,7 @@ import dev.akkad.tools.session.Session;
 import java.time.Duration;
 import java.util.List;
 
-/** lease grant, revoke, timetolive, list, keep-alive. */
+/** lease grant, revoke, owners, timetolive, list, keep-alive. */
 public final class LeaseCommands {
     private static final String NOT_FOUND = "etcdserver: requested lease not found";
 
@@ -29,8 +29,20 @@ public final class LeaseCommands {
             List.of(
                     Command.<Session>of("grant", "<ttl>", "Creates leases", LeaseCommands::grant)
                             .examples("lease grant 60", "a lease that expires a minute after its last keep-alive"),
-                    Command.<Session>of("revoke", "<leaseID>", "Revokes leases", LeaseCommands::revoke)
-                            .examples("lease revoke 694d5765fc71500b", "its keys are deleted"),
+                    Command.<Session>of(
+                                    "revoke",
+                                    "<leaseID>",
+                                    "Revokes leases",
+                                    LeaseCommands::revoke,
+                                    Flag.text("owner", "", "revoke all leases of this client, in place of one ID"),
+                                    Flag.bool("yes", "with --owner: revoke; without it the leases are only counted"))
+                            .examples(
+                                    "lease revoke 694d5765fc71500b",
+                                    "its keys are deleted",
+                                    "lease revoke --owner batch",
+                                    "shows what would be revoked"),
+                    Command.<Session>of("owners", "", "Shows how many leases each client holds", OwnerCommands::list)
+                            .examples("lease owners", "who leaks leases; needs root"),
                     Command.<Session>of(
                                     "timetolive",
                                     "<leaseID> [options]",
@@ -65,6 +77,10 @@ public final class LeaseCommands {
     }
 
     private static void revoke(Session session) throws Failure, InterruptedException {
+        if (session.flags().isGiven("owner")) {
+            OwnerCommands.revoke(session);
+            return;
+        }
         session.requireWords(1, "lease revoke command needs 1 argument");
         long id = session.lease(0);
         LeaseRevokeRequest request = LeaseRevokeRequest.newBuilder().setID(id).build();

@@ -1,5 +1,6 @@
 package dev.akkad.tools.cli.command.monitor;
 
+import dev.akkad.base.ByteCounts;
 import dev.akkad.base.DaemonThreads;
 import dev.akkad.machine.wire.GrpcCode;
 import dev.akkad.machine.wire.pb.verdictpb.VerdictRequest;
@@ -15,6 +16,8 @@ import dev.akkad.tools.parser.Command;
 import dev.akkad.tools.parser.Failure;
 import dev.akkad.tools.print.GoJson;
 import dev.akkad.tools.session.AdviceCommands;
+import dev.akkad.tools.session.Arguments;
+import dev.akkad.tools.session.PrefixRows;
 import dev.akkad.tools.session.Session;
 import dev.akkad.tools.session.Visible;
 import java.util.ArrayList;
@@ -39,6 +42,11 @@ public final class StatusCommand {
             .thenComparing(verdict -> !verdict.getJudge().isEmpty())
             .thenComparingLong(VerdictResponse::getTerm)
             .thenComparing(VerdictResponse::getIsLeader);
+
+    private static final List<String> KINDS_OF_SHORTAGE =
+            List.of("no-space", "near-quota", "heap-full", "heap-nearly-full");
+
+    private static final int PREFIXES_NAMED = 3;
 
     private final Session session;
     private final Map<Address, VerdictResponse> answers = new LinkedHashMap<>();
@@ -113,7 +121,7 @@ public final class StatusCommand {
         return new AdviceCommands(session).words(endpoints, command.getArgumentsList());
     }
 
-    private void print(boolean isJson) throws Failure {
+    private void print(boolean isJson) throws Failure, InterruptedException {
         var best = Collections.max(answers.entrySet(), Map.Entry.comparingByValue(BY_KNOWLEDGE));
         VerdictResponse verdict = withOwnFindings(
                 best.getValue().getJudge().isEmpty()
@@ -122,7 +130,7 @@ public final class StatusCommand {
                                 answers.values().stream()
                                         .filter(answer -> answer.getJudge().isEmpty())
                                         .toList())
-                        : best.getValue());
+                        : withLargestPrefixes(best.getValue(), best.getKey()));
         String text =
                 isJson ? GoJson.of(verdict) : new StatusText(command -> words(command, best.getKey())).of(verdict);
         text.lines().forEach(line -> session.println(isJson ? line : Visible.text(session.io(), line)));
@@ -130,6 +138,38 @@ public final class StatusCommand {
         String severity = verdict.getFindings(0).getSeverity();
         if (!severity.equals("good")) {
             throw Failure.silent(severity.equals("warning") ? Failure.CLUSTER_WARNING : Failure.CLUSTER_FAILING);
+        }
+    }
+
+    /** Finding them takes a walk over all keys and the right to read them, so a verdict does not come with them. */
+    private VerdictResponse withLargestPrefixes(VerdictResponse verdict, Address judge)
+            throws Failure, InterruptedException {
+        VerdictResponse.Builder more = verdict.toBuilder();
+        Optional<Finding.Builder> shortage = more.getFindingsBuilderList().stream()
+                .filter(finding -> KINDS_OF_SHORTAGE.contains(finding.getKind()))
+                .findFirst();
+        if (shortage.isPresent()) {
+            shortage.get().addAllBecause(largestPrefixes(judge));
+        }
+        return more.build();
+    }
+
+    private List<String> largestPrefixes(Address judge) throws Failure, InterruptedException {
+        try {
+            return PrefixRows.of(
+                            session.at(judge), PrefixRows.request("/", 2).setLimit(PREFIXES_NAMED), session.deadline())
+                    .stream()
+                    .map(row -> "%s takes %s: %s live, and %s of history."
+                            .formatted(
+                                    row.getName().isEmpty()
+                                            ? "A very long key"
+                                            : Visible.line(Arguments.text(row.getName())),
+                                    ByteCounts.text(row.getLiveBytes() + row.getHistoryBytes()),
+                                    ByteCounts.text(row.getLiveBytes()),
+                                    ByteCounts.text(row.getHistoryBytes())))
+                    .toList();
+        } catch (RpcException e) {
+            return List.of("The largest prefixes cannot be named: " + e.text() + ".");
         }
     }
 

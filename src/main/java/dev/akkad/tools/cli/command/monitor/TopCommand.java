@@ -8,6 +8,7 @@ import dev.akkad.machine.wire.pb.etcdserverpb.StatusResponse;
 import dev.akkad.machine.wire.pb.etcdserverpb.WatchCreateRequest;
 import dev.akkad.machine.wire.pb.etcdserverpb.WatchResponse;
 import dev.akkad.machine.wire.pb.mvccpb.Event;
+import dev.akkad.machine.wire.pb.tenantpb.PrefixesResponse;
 import dev.akkad.tools.cli.command.cluster.EndpointCommands;
 import dev.akkad.tools.client.Address;
 import dev.akkad.tools.client.Client;
@@ -26,6 +27,7 @@ import dev.akkad.tools.session.Arguments;
 import dev.akkad.tools.session.Colours;
 import dev.akkad.tools.session.MetricsPage;
 import dev.akkad.tools.session.Pages;
+import dev.akkad.tools.session.PrefixRows;
 import dev.akkad.tools.session.Session;
 import dev.akkad.tools.session.Visible;
 import java.io.IOException;
@@ -80,6 +82,7 @@ public final class TopCommand {
     private static final class Prefix {
         private long keys;
         private long bytes;
+        private long historyBytes;
         private long changes;
     }
 
@@ -203,7 +206,7 @@ public final class TopCommand {
         members(out, addresses);
         out.println("leases " + leases());
         out.println();
-        prefixes(out, millis);
+        prefixes(out, millis, history());
         session.flush();
     }
 
@@ -222,6 +225,19 @@ public final class TopCommand {
                 throw Session.failure(Failure.ERROR, e);
             }
             return "-";
+        }
+    }
+
+    /** Is empty if the member cannot tell, or does not answer. */
+    private List<PrefixesResponse.Row> history() throws Failure, InterruptedException {
+        try {
+            return PrefixRows.of(
+                    session.client(), PrefixRows.request(separator, depth).setHistoryOnly(true), deadline());
+        } catch (RpcException e) {
+            if (!e.isTransient()) {
+                throw Session.failure(Failure.ERROR, e);
+            }
+            return List.of();
         }
     }
 
@@ -275,15 +291,23 @@ public final class TopCommand {
         }
     }
 
-    private synchronized void prefixes(PrintStream out, long millis) {
+    private synchronized void prefixes(PrintStream out, long millis, List<PrefixesResponse.Row> history) {
+        prefixes.values().forEach(prefix -> prefix.historyBytes = 0);
+        for (PrefixesResponse.Row row : history) {
+            prefixes.computeIfAbsent(Arguments.text(row.getName()), unused -> new Prefix()).historyBytes =
+                    row.getHistoryBytes();
+        }
         Colours colours = new Colours(session.io());
-        out.println(colours.bold(String.format("%-40s %10s %10s", "LARGEST PREFIXES", "KEYS", "SIZE")));
-        top(Comparator.comparingLong((Prefix prefix) -> prefix.bytes), prefix -> prefix.bytes > 0)
+        out.println(colours.bold(String.format("%-40s %10s %10s %10s", "LARGEST PREFIXES", "KEYS", "SIZE", "HISTORY")));
+        top(
+                        Comparator.comparingLong((Prefix prefix) -> prefix.bytes + prefix.historyBytes),
+                        prefix -> prefix.bytes + prefix.historyBytes > 0)
                 .forEach(entry -> out.println(String.format(
-                        "%-40s %10d %10s",
+                        "%-40s %10d %10s %10s",
                         shortened(Visible.text(session.io(), entry.getKey()), NAME_WIDTH),
                         entry.getValue().keys,
-                        Sizes.text(entry.getValue().bytes))));
+                        Sizes.text(entry.getValue().bytes),
+                        entry.getValue().historyBytes == 0 ? "-" : Sizes.text(entry.getValue().historyBytes))));
         out.println();
         out.println(colours.bold(String.format("%-40s %10s", "BUSIEST PREFIXES", "CHANGES/S")));
         top(Comparator.comparingLong((Prefix prefix) -> prefix.changes), prefix -> prefix.changes > 0)

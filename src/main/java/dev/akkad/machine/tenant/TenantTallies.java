@@ -1,0 +1,184 @@
+package dev.akkad.machine.tenant;
+
+import dev.akkad.base.Bytes;
+import dev.akkad.machine.auth.Accounts;
+import dev.akkad.machine.auth.Amounts;
+import dev.akkad.machine.auth.Tenant;
+import dev.akkad.machine.lease.Leases;
+import dev.akkad.machine.mvcc.KeyRange;
+import dev.akkad.machine.mvcc.KeyVersion;
+import dev.akkad.machine.mvcc.Keyspace;
+import dev.akkad.machine.mvcc.SizeListener;
+import dev.akkad.machine.request.Request;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Counts what each tenant uses. A tenant's keys are counted once from the index, and then every change is added. One
+ * thread writes; any thread may read.
+ */
+public final class TenantTallies implements SizeListener {
+    /** What a record takes beside its key and its value, at most: its revision, its version, its lease and tags. */
+    private static final int RECORD_OVERHEAD_BYTES = 72;
+
+    private static final Amounts ONE_LEASE = new Amounts(0, 0, 1);
+
+    private record Sum(long keys, long liveBytes, long historyBytes) {}
+
+    private static final class Tally {
+        volatile Tenant tenant;
+        volatile Sum sum;
+
+        Tally(Tenant tenant, Sum sum) {
+            this.tenant = tenant;
+            this.sum = sum;
+        }
+
+        void add(long keys, long liveBytes, long historyBytes) {
+            Sum before = sum;
+            sum = new Sum(before.keys + keys, before.liveBytes + liveBytes, before.historyBytes + historyBytes);
+        }
+    }
+
+    private final Keyspace keyspace;
+    private final Leases leases;
+
+    // Both maps are replaced, and never changed.
+    private volatile NavigableMap<Bytes, Tally> byPrefix = new TreeMap<>();
+    private volatile SortedMap<String, Tally> byName = new TreeMap<>();
+
+    private @Nullable Accounts followed;
+
+    public TenantTallies(Keyspace keyspace, Leases leases) {
+        this.keyspace = keyspace;
+        this.leases = leases;
+    }
+
+    // Applying thread only.
+
+    /** Takes up the changes of the tenants. Call it between two entries. */
+    public void follow(Accounts accounts) {
+        if (accounts == followed) {
+            return;
+        }
+        followed = accounts;
+        NavigableMap<Bytes, Tally> prefixes = new TreeMap<>();
+        SortedMap<String, Tally> names = new TreeMap<>();
+        for (Tenant tenant : accounts.tenants()) {
+            Tally tally = Objects.requireNonNullElseGet(byPrefix.get(tenant.prefix()), () -> counted(tenant));
+            tally.tenant = tenant;
+            prefixes.put(tenant.prefix(), tally);
+            names.put(tenant.name(), tally);
+        }
+        byName = names;
+        byPrefix = prefixes;
+        keyspace.listen(names.isEmpty() ? SizeListener.NONE : this);
+    }
+
+    private Tally counted(Tenant tenant) {
+        long[] sums = new long[3];
+        keyspace.visitSizes(KeyRange.prefixed(tenant.prefix()), 0, false, (put, bytes, isLive) -> {
+            sums[0] += isLive ? 1 : 0;
+            sums[isLive ? 1 : 2] += TenantCosts.ofPut(put.key(), bytes);
+        });
+        return new Tally(tenant, new Sum(sums[0], sums[1], sums[2]));
+    }
+
+    @Override
+    public void onChanged(Bytes key, int beforeBytes, int afterBytes) {
+        Tally tally = tallyOf(key);
+        if (tally != null) {
+            long replaced = TenantCosts.ofPut(key, beforeBytes);
+            long keys = (long) Integer.signum(afterBytes) - Integer.signum(beforeBytes);
+            tally.add(keys, TenantCosts.ofPut(key, afterBytes) - replaced, replaced);
+        }
+    }
+
+    @Override
+    public void onRemoved(Bytes key, IntSupplier bytes) {
+        Tally tally = tallyOf(key);
+        if (tally != null) {
+            tally.add(0, 0, -TenantCosts.ofPut(key, bytes.getAsInt()));
+        }
+    }
+
+    // Any thread.
+
+    /** Prefixes do not overlap, so only the last one that is not above the key can be its own. */
+    private @Nullable Tally tallyOf(Bytes key) {
+        Map.Entry<Bytes, Tally> floor = byPrefix.floorEntry(key);
+        return floor != null && key.startsWith(floor.getKey()) ? floor.getValue() : null;
+    }
+
+    /** Lists them by name. */
+    public List<TenantUsage> all() {
+        return byName.values().stream().map(this::usage).toList();
+    }
+
+    public @Nullable TenantUsage usage(String name) {
+        Tally tally = byName.get(name);
+        return tally == null ? null : usage(tally);
+    }
+
+    private TenantUsage usage(Tally tally) {
+        Tenant tenant = tally.tenant;
+        Sum sum = tally.sum;
+        long held = tenant.hasUser() ? leases.heldBy(tenant.name()) : 0;
+        Amounts used = new Amounts(sum.liveBytes + sum.historyBytes, sum.keys, held);
+        return new TenantUsage(tenant, used, sum.historyBytes, Amounts.ZERO);
+    }
+
+    /** What a client's request may add at most, by the name of each tenant. A standby's replay adds to none. */
+    public Map<String, Amounts> growth(Request request) {
+        if (byName.isEmpty()) {
+            return Map.of();
+        }
+        return switch (request) {
+            case Request.Put put -> growth(put);
+            case Request.Txn txn -> growth(txn);
+            case Request.LeaseGrant grant -> {
+                Tally tally = byName.get(grant.owner());
+                yield tally != null && tally.tenant.hasUser() ? Map.of(grant.owner(), ONE_LEASE) : Map.of();
+            }
+            default -> Map.of();
+        };
+    }
+
+    private Map<String, Amounts> growth(Request.Txn txn) {
+        Map<String, Amounts> either = growth(txn.success());
+        growth(txn.failure()).forEach((name, amounts) -> either.merge(name, amounts, Amounts::max));
+        return either;
+    }
+
+    private Map<String, Amounts> growth(List<Request.Op> branch) {
+        Map<String, Amounts> all = new HashMap<>();
+        for (Request.Op op : branch) {
+            growth(op).forEach((name, amounts) -> all.merge(name, amounts, Amounts::plus));
+        }
+        return all;
+    }
+
+    private Map<String, Amounts> growth(Request.Put put) {
+        Tally tally = tallyOf(put.key());
+        if (tally == null) {
+            return Map.of();
+        }
+        Tenant tenant = tally.tenant;
+        // Without a limit on keys, any put may pass for a new key, which spares a search of the index.
+        boolean needsKey = put.ignoreValue() || tenant.limits().keys() != Amounts.UNLIMITED;
+        KeyVersion live = needsKey ? keyspace.find(put.key(), keyspace.revision()) : null;
+        int valueBytes = put.ignoreValue() && live != null
+                ? keyspace.storedLength(live)
+                : put.value().length();
+        long bytes =
+                TenantCosts.ofPut(put.key(), RECORD_OVERHEAD_BYTES + put.key().length() + valueBytes);
+        return Map.of(tenant.name(), new Amounts(bytes, live == null ? 1 : 0, 0));
+    }
+}

@@ -1,0 +1,155 @@
+package dev.akkad.member.client.admission;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.akkad.machine.MachineKit;
+import dev.akkad.machine.auth.Amounts;
+import dev.akkad.machine.request.EtcdError;
+import dev.akkad.machine.request.MemberRecord;
+import dev.akkad.machine.request.Request;
+import dev.akkad.machine.tenant.TenantKit;
+import dev.akkad.member.runtime.system.SystemClock;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Three members share one machine here, and none sees the others' writes in flight. */
+final class TenantRoomTest {
+    private static final int KEYS = 320;
+
+    /** A sixteenth of the limit, divided among two other members. */
+    private static final int SHARE = KEYS / 32;
+
+    private final MachineKit kit = new MachineKit();
+    private final List<TenantRoom> members = IntStream.range(0, 3)
+            .mapToObj(_ -> new TenantRoom(() -> kit.machine, new SystemClock()))
+            .toList();
+    private final Queue<Call> log = new ArrayDeque<>();
+    private final List<EtcdError> refusals = new ArrayList<>();
+
+    private final class Call {
+        final TenantRoom room;
+        final Request request;
+        final TenantRoom.Write write;
+
+        Call(int member, Request request) {
+            this.room = members.get(member);
+            this.request = request;
+            this.write = new TenantRoom.Write(kit.machine.tenants().growth(request), () -> log.add(this), error -> {
+                refusals.add(error);
+                end();
+            });
+        }
+
+        Call begin() {
+            room.begin(write);
+            return this;
+        }
+
+        void end() {
+            room.end(write);
+        }
+    }
+
+    @BeforeEach
+    void found() {
+        kit.machine.bootstrapMembers(LongStream.of(1, 2, 3)
+                .mapToObj(id -> new MemberRecord(id, "m" + id, List.of("http://m" + id), List.of(), false))
+                .toList());
+        kit.done(TenantKit.add("a", new Amounts(Amounts.UNLIMITED, KEYS, Amounts.UNLIMITED)));
+        kit.done(TenantKit.add("b", new Amounts(Amounts.UNLIMITED, KEYS, Amounts.UNLIMITED)));
+    }
+
+    private List<Call> create(int member, String prefix, int count) {
+        return IntStream.range(0, count)
+                .mapToObj(i -> new Call(member, MachineKit.put(prefix + i, "")).begin())
+                .toList();
+    }
+
+    private void applyAll() {
+        for (Call call = log.poll(); call != null; call = log.poll()) {
+            kit.done(call.request);
+            call.end();
+        }
+    }
+
+    @Test
+    void writesThatFitAreNeverRefusedHoweverManyComeAtOnce() {
+        create(0, "/a/", KEYS + 1);
+        assertThat(log).as("this member's share").hasSize(SHARE);
+
+        applyAll();
+        assertThat(kit.machine.liveKeys()).isEqualTo(KEYS);
+        assertThat(refusals).containsExactly(EtcdError.NO_SPACE);
+    }
+
+    @Test
+    void floodsAtAllMembersExceedTheLimitByAtMostASixteenth() {
+        IntStream.range(0, 3).forEach(member -> create(member, "/a/" + member + "/", 2 * KEYS));
+
+        applyAll();
+        assertThat(kit.machine.liveKeys()).isBetween((long) KEYS, KEYS + 2L * SHARE);
+        assertThat(refusals).hasSize((int) (6 * KEYS - kit.machine.liveKeys()));
+    }
+
+    @Test
+    void soDoWritesThatStayInFlightWhileAnotherMemberTakesAllTheRoom() {
+        create(1, "/a/1/", KEYS);
+        create(2, "/a/2/", KEYS);
+        List<Call> slow = List.copyOf(log);
+        log.clear();
+        create(0, "/a/0/", KEYS);
+        applyAll();
+
+        log.addAll(slow);
+        applyAll();
+        assertThat(kit.machine.liveKeys()).isEqualTo(KEYS + KEYS / 16);
+    }
+
+    @Test
+    void oneTenantsQueueHoldsUpNoOther() {
+        create(0, "/a/", KEYS);
+        log.clear();
+
+        assertThat(create(0, "/b/", 1)).containsExactlyElementsOf(log);
+    }
+
+    @Test
+    void aTransactionWaitsAtOneTenantAfterTheOther() {
+        create(0, "/a/", KEYS - 1);
+        create(0, "/b/", KEYS - 1);
+        new Call(0, MachineKit.then(MachineKit.put("/a/both", ""), MachineKit.put("/b/both", ""))).begin();
+
+        applyAll();
+        assertThat(kit.machine.liveKeys()).isEqualTo(2 * KEYS);
+        assertThat(refusals).isEmpty();
+    }
+
+    @Test
+    void writesThatTimeOutGiveTheirRoomBack() {
+        create(0, "/a/", KEYS).reversed().forEach(Call::end);
+        Call expiredFirst = new Call(0, MachineKit.put("/a/late", ""));
+        expiredFirst.end();
+        expiredFirst.begin();
+        assertThat(log).as("none of those that waited is proposed").hasSize(SHARE);
+        log.clear();
+
+        create(0, "/a/", KEYS);
+        applyAll();
+        assertThat(kit.machine.liveKeys()).isEqualTo(KEYS);
+    }
+
+    @Test
+    void aTenantAtItsLimitOfKeysStillOverwritesThem() {
+        create(0, "/a/", KEYS);
+        applyAll();
+
+        create(1, "/a/", KEYS);
+        assertThat(log).hasSize(KEYS);
+    }
+}
