@@ -10,12 +10,17 @@ import dev.akkad.machine.wire.pb.etcdserverpb.MemberRemoveRequest;
 import dev.akkad.machine.wire.pb.etcdserverpb.RangeRequest;
 import dev.akkad.machine.wire.pb.etcdserverpb.StatusRequest;
 import dev.akkad.machine.wire.pb.etcdserverpb.StatusResponse;
+import dev.akkad.machine.wire.pb.tenantpb.TenantAmounts;
+import dev.akkad.machine.wire.pb.tenantpb.TenantChange;
+import dev.akkad.machine.wire.pb.tenantpb.TenantList;
+import dev.akkad.machine.wire.pb.tenantpb.TenantListRequest;
 import dev.akkad.tools.client.Connection;
 import dev.akkad.tools.client.Loops;
 import dev.akkad.tools.client.OneCall;
 import dev.akkad.tools.client.Rpcs.ClusterCalls;
 import dev.akkad.tools.client.Rpcs.KvCalls;
 import dev.akkad.tools.client.Rpcs.MaintenanceCalls;
+import dev.akkad.tools.client.Rpcs.TenantCalls;
 import dev.akkad.tools.print.Prefixes;
 import java.util.List;
 
@@ -23,6 +28,7 @@ import java.util.List;
 public final class Members {
     private static final long TIMEOUT_SECONDS = 10;
     private static final long COMPACTION_SECONDS_MAX = 120;
+    private static final long TENANT_BYTES = 1L << 30;
 
     private Members() {}
 
@@ -137,6 +143,33 @@ public final class Members {
                             secondsMax,
                             "delete the keys of " + endpoint)
                     .getDeleted();
+        }
+    }
+
+    /** Adds a tenant for each prefix, with limits that no load reaches. */
+    public static void addTenants(Target endpoint, List<String> prefixes) throws BenchException, InterruptedException {
+        TenantChange.Builder change = TenantChange.newBuilder()
+                .setForce(true)
+                .setLimits(TenantAmounts.newBuilder()
+                        .setBytes(TENANT_BYTES)
+                        .setKeys(Integer.MAX_VALUE)
+                        .setLeases(Long.MAX_VALUE));
+        try (Loops loops = new Loops(1)) {
+            Connection connection = connect(loops, endpoint);
+            for (int i = 0; i < prefixes.size(); i++) {
+                change.setName("tenant-" + i).setPrefix(ByteString.copyFromUtf8(prefixes.get(i)));
+                Futures.await(
+                        OneCall.make(connection, TenantCalls.CHANGE, change.build()), TIMEOUT_SECONDS, "add a tenant");
+            }
+        }
+    }
+
+    public static TenantList tenants(Target endpoint) throws BenchException, InterruptedException {
+        try (Loops loops = new Loops(1)) {
+            return Futures.await(
+                    OneCall.make(connect(loops, endpoint), TenantCalls.LIST, TenantListRequest.getDefaultInstance()),
+                    TIMEOUT_SECONDS,
+                    "list the tenants");
         }
     }
 

@@ -124,14 +124,14 @@ public final class CompareCommand {
                     Flag.integer(
                             "stored-keys",
                             1_000_000,
-                            "keys of reopen, restore, follow-delete and million;"
+                            "keys of reopen, restore, follow-delete, tenants and million;"
                                     + " of ten-million ten times as many unless given"),
                     Flag.fraction(
                             "large-gib", "32", "GiB of values in the large rows; large-catch-up takes three eighths"),
                     Flag.text(
                             "baseline",
                             "",
-                            "in audit, another akkad program to measure in turn, such as an earlier build"),
+                            "in audit and tenants, another akkad program to measure in turn, such as an earlier build"),
                     Flag.bool(
                             "until-snapshot",
                             "in backup, prolong each round until the backup has stored another snapshot"))

@@ -84,7 +84,7 @@ final class FlagRules {
                 rows.hasAny("kubernetes", "kubernetes-old", "distance"),
                 "the rows kubernetes, kubernetes-old and distance");
         allow("crowd", rows.hasAny("crowd", "sessions"), "the rows crowd and sessions");
-        allow("baseline", rows.hasAny("audit"), "the row audit");
+        allow("baseline", rows.hasAny("audit", "tenants"), "the rows audit and tenants");
         allow("until-snapshot", rows.hasAny("backup"), "the row backup");
         allow("short-seconds large-gib", storage, "storage rows");
         allow("stored-keys", storage || rows.hasAny("million", "ten-million"), "storage rows");

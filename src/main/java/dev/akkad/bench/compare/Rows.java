@@ -26,6 +26,7 @@ import dev.akkad.bench.compare.rows.RestoreRow;
 import dev.akkad.bench.compare.rows.ScaleRows;
 import dev.akkad.bench.compare.rows.SlowDiskRow;
 import dev.akkad.bench.compare.rows.StorageRows;
+import dev.akkad.bench.compare.rows.TenantsRow;
 import dev.akkad.bench.compare.trial.Trial;
 import java.util.Collections;
 import java.util.List;
@@ -57,6 +58,7 @@ record Rows(List<Row> list) {
                     feature("follow-into-etcd", FollowRows::intoEtcd, "members seconds keys"),
                     feature("follow-delete", FollowRows::delete, "members servers stored-keys"),
                     feature("audit", AuditRow::run, "servers rounds seconds warmup-seconds compact-seconds keys"),
+                    feature("tenants", TenantsRow::run, "rounds seconds warmup-seconds stored-keys"),
                     feature("flood", FloodRow::run, "servers rounds seconds warmup-seconds rate keys"),
                     feature("crowd", CrowdRows::crowd, "servers rounds"),
                     feature("sessions", CrowdRows::sessions, "servers rounds"),

@@ -93,6 +93,16 @@ final class BenchFeatureRowsIT {
     }
 
     @Test
+    void tenants() {
+        String out = succeeds("--rows=tenants --rounds=1 --seconds=0.3 --warmup-seconds=0 --stored-keys=1500");
+
+        for (String figure :
+                List.of("puts a second with tenants", "start with tenants, s", "listing all tenants, ms")) {
+            assertThat(out).containsPattern(line("`tenants`, one member, 1500 keys", figure, POSITIVE, NONE));
+        }
+    }
+
+    @Test
     void flood() {
         String out = succeeds("--rows=flood --rounds=1 --seconds=0.5 --warmup-seconds=2 --keys=100");
 

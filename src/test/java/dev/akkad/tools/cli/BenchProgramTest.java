@@ -65,15 +65,15 @@ class BenchProgramTest {
                 "compare --rows large --large-gib 0 | --large-gib: 0.0 (expected: the size of 16 to 2147483647 values)",
                 "compare --rows flood,put1 | --rows: put1 (expected beside storage rows: one of storage (sustained,"
                         + " fixed-rate, reopen), large (large-catch-up, large-speed, large-defrag, large-start),"
-                        + " backup, restore, follow, follow-into-etcd, follow-delete, audit, flood, crowd, sessions,"
-                        + " killed-leader, incidents, pair-puts, pair-incidents, pair-slow-witness, slow-disks,"
-                        + " distance, features)",
+                        + " backup, restore, follow, follow-into-etcd, follow-delete, audit, tenants, flood, crowd,"
+                        + " sessions, killed-leader, incidents, pair-puts, pair-incidents, pair-slow-witness,"
+                        + " slow-disks, distance, features)",
                 "compare --rows backup --members 1 | --members is only for other rows than backup",
                 "compare --rows restore,follow --rate 2 | --rate is only for other rows than restore, follow",
                 "compare --rows follow --servers etcd | --servers is only for other rows than follow",
                 "compare --rows large,flood --members 3 | --members is only for rows that also run etcd",
                 "compare --rows audit --keep file | --keep is only for rows with a number",
-                "compare --rows flood --baseline akkad | --baseline is only for the row audit",
+                "compare --rows flood --baseline akkad | --baseline is only for the rows audit and tenants",
                 "compare --rows put1 --until-snapshot | --until-snapshot is only for the row backup",
                 "compare --rows gateway --kubernetes k | --kubernetes is only for the rows"
                         + " kubernetes, kubernetes-old and distance",
