@@ -4,13 +4,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.auth.Permission;
+import dev.akkad.machine.auth.Tenant;
 import dev.akkad.machine.mvcc.KeyRange;
 import dev.akkad.machine.mvcc.KeyValue;
 import dev.akkad.machine.request.AuthRequest;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
+import dev.akkad.machine.tenant.TenantUsage;
 import dev.akkad.member.client.Member;
+import dev.akkad.member.client.Occupancy;
 import dev.akkad.member.client.Reply;
 import java.security.MessageDigest;
 import java.util.Base64;
@@ -38,6 +41,7 @@ final class MemberContents {
         contents.hash();
         contents.leases();
         contents.accounts();
+        contents.tenants();
         return contents.text.toString();
     }
 
@@ -97,6 +101,18 @@ final class MemberContents {
                         permission.end().utf8());
             }
         }
+    }
+
+    private void tenants() {
+        Occupancy occupancy = member.diagnosis().occupancy("").orElseThrow();
+        for (TenantUsage usage : occupancy.tenants()) {
+            Tenant tenant = usage.tenant();
+            add("tenant %s at %s, with %s", tenant.name(), tenant.prefix().utf8(), tenant.limits());
+            add("  uses %s, owns a user: %s, a role: %s", usage.used(), tenant.hasUser(), tenant.hasRole());
+        }
+        occupancy.browser().leases().largestOwners(Integer.MAX_VALUE).stream()
+                .filter(owner -> !owner.name().isEmpty())
+                .forEach(owner -> add("owner %s of %d leases", owner.name(), owner.leases()));
     }
 
     @SuppressWarnings("AnnotateFormatMethod") // the annotation is in a library that tests do not have
