@@ -32,6 +32,7 @@ final class GuideIT {
             strings = {
                 "docs/reference/command-line.md",
                 "docs/operate/audit-and-limits.md",
+                "docs/operate/tenants.md",
                 "docs/deploy/store-of-kubernetes.md"
             })
     @Group.Manual

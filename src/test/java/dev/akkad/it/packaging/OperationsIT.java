@@ -68,7 +68,8 @@ final class OperationsIT {
                 "repair/helm",
                 "deploy/patroni",
                 "deploy/store-of-kubernetes",
-                "operate/audit-and-limits");
+                "operate/audit-and-limits",
+                "operate/tenants");
 
         assertThat(Stream.of("deploy", "migrate", "operate", "repair")
                         .flatMap(group -> Manual.files("docs/" + group, ".md").stream())
