@@ -7,6 +7,7 @@ import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.ClusterMember;
+import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.Evidence;
 import dev.akkad.it.cluster.FileTree;
 import dev.akkad.it.cluster.HttpPage;
@@ -114,6 +115,39 @@ final class UpgradeIT {
                     "it votes", LIMIT.multipliedBy(3), () -> upgraded.log().contains("this member is a voter"));
             assertThat(cluster.etcdctl(2).run("get", "k").ok()).contains("kept");
         }
+    }
+
+    /** An owner's entry is read by the last release, and a refused tenant leaves none, so the way back stays open. */
+    @Test
+    void theFirstTenantWaitsForAllMembersAndLeasesWithOwnersDoNot() {
+        try (TestCluster cluster = TestCluster.create(3, "--auto-compaction-retention=1h")) {
+            cluster.member(2).program(released);
+            cluster.startAll();
+            Etcdctl akkadctl = cluster.etcdctl(0).akkadctl();
+            akkadctl.run("lease", "grant", "600").ok();
+            assertThat(akkadctl.run("tenant", "add", "pay", "--prefix=/pay/").stderr())
+                    .contains("too old for tenants");
+            assertThat(cluster.etcdctl(2).run("lease", "list").ok()).startsWith("found 1 leases");
+
+            restart(cluster, 0, released);
+            cluster.awaitSameHash(LIMIT);
+            restart(cluster, 0, Program.AKKAD.executable());
+            restart(cluster, 2, Program.AKKAD.executable());
+
+            Eventually.holds(
+                    "all members have announced this release",
+                    LIMIT,
+                    () -> akkadctl.run("tenant", "add", "pay", "--prefix=/pay/")
+                            .stdout()
+                            .contains("can no longer be downgraded"));
+            assertThat(akkadctl.run("lease", "owners").ok()).contains("127.0.0.1");
+        }
+    }
+
+    private static void restart(TestCluster cluster, int index, Path program) {
+        assertThat(cluster.member(index).terminate(LIMIT)).isEqualTo(ExitCode.STOPPED);
+        cluster.member(index).program(program).start(cluster.initialCluster());
+        cluster.member(index).awaitReady();
     }
 
     /** Stops and starts each member as systemd would for the package's scripts. */

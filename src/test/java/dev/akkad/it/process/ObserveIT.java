@@ -99,6 +99,7 @@ final class ObserveIT {
             writeAndRead(cluster);
             fillMailboxes(cluster);
             look(cluster);
+            fillATenant(cluster);
             raiseAnAlarm(cluster);
             holdTheLeaderUp(cluster);
             leaveTheLeaderAlone(cluster);
@@ -109,6 +110,15 @@ final class ObserveIT {
             });
             assertThat(MonitoringFiles.labels()).hasSizeGreaterThan(60).allMatch(labels::has);
         }
+    }
+
+    private void fillATenant(TestCluster cluster) {
+        cluster.etcdctl()
+                .akkadctl()
+                .run("tenant", "add", "full", "--prefix=full/", "--keys=1", "--force")
+                .ok();
+        cluster.etcdctl().run("put", "full/k", "").ok();
+        look(cluster);
     }
 
     private void failAGuardAndRefuseConnections() throws IOException {
