@@ -263,7 +263,7 @@ final class FullStoreTest {
     private static void shareReports(Stage stage) {
         stage.pass(Duration.ofSeconds(1));
         for (SimMember member : stage.world.members()) {
-            stage.on(member, member.node().diagnosis()::survey);
+            stage.on(member, () -> member.node().diagnosis().survey(""));
         }
         stage.pass(Duration.ofSeconds(1));
     }
