@@ -11,6 +11,7 @@ import dev.akkad.machine.mvcc.Keyspace;
 import dev.akkad.machine.request.AuthRequest;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
+import dev.akkad.machine.request.Protocol;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
 import dev.akkad.machine.storage.HashedStore;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -33,11 +35,13 @@ final class AuthApplier {
 
     private final HashedStore store;
     private final Keyspace keyspace;
+    private final Supplier<Protocol> protocol;
     private volatile Accounts accounts;
     private long index;
     private List<AuthChange> changes = new ArrayList<>();
 
-    AuthApplier(HashedStore store, Keyspace keyspace) {
+    AuthApplier(HashedStore store, Keyspace keyspace, Supplier<Protocol> protocol) {
+        this.protocol = protocol;
         this.store = store;
         this.keyspace = keyspace;
         this.accounts = load(store);
@@ -112,13 +116,16 @@ final class AuthApplier {
             }
         }
         accounts.roleNames().forEach(name -> store.delete(Bucket.AUTH_ROLES, Bytes.utf8(name)));
-        accounts.tenants().forEach(tenant -> store.delete(Bucket.AUTH, tenant.key()));
-        source.tenants().forEach(this::stored);
+        List<Tenant> tenants = mayChangeTenants() ? source.tenants() : accounts.tenants();
+        if (mayChangeTenants()) {
+            accounts.tenants().forEach(tenant -> store.delete(Bucket.AUTH, tenant.key()));
+            tenants.forEach(this::stored);
+        }
         source.users().forEach(this::stored);
         source.roles().forEach(role -> store.put(Bucket.AUTH_ROLES, Bytes.utf8(role.name()), role.encode()));
         store.put(Bucket.AUTH, ENABLED, Bytes.of(source.isEnabled() ? 1 : 0));
         store.put(Bucket.AUTH, REVISION, Bytes.wrap(BigEndian.of(source.revision())));
-        accounts = source;
+        accounts = source.withTenants(tenants);
         changes.add(new AuthChange.RightsChanged());
     }
 
@@ -325,9 +332,14 @@ final class AuthApplier {
     /** A later user or role of that name is not the tenant's. */
     private void disown(String name, UnaryOperator<Tenant> without) {
         Tenant tenant = accounts.tenant(name);
-        if (tenant != null) {
+        if (tenant != null && mayChangeTenants()) {
             accounts = accounts.with(stored(without.apply(tenant)));
         }
+    }
+
+    /** A release without tenants may have restored these, and its members would leave their records as they are. */
+    private boolean mayChangeTenants() {
+        return protocol.get().includes(Protocol.TENANTS);
     }
 
     // Effects.

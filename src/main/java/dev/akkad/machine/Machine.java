@@ -100,7 +100,7 @@ public final class Machine {
         this.kv = new KvApplier(keyspace, leases);
         this.leaseCheckpoints = new LeaseCheckpoints(store, leases);
         this.leaseApplier = new LeaseApplier(records, keyspace, leases, kv, leaseCheckpoints);
-        this.auth = new AuthApplier(records, keyspace);
+        this.auth = new AuthApplier(records, keyspace, this::protocol);
         this.rules = rules.apply(leases);
         this.backup = new BackupRecord(store);
         this.meta = new MetaRecords(store);
@@ -314,6 +314,15 @@ public final class Machine {
     }
 
     /**
+     * Whether a request would reach the last sixteenth of the quota, which tenants leave to the others. Compacted data
+     * can take them there until they are reclaimed, and that must raise no alarm.
+     */
+    public boolean leavesNoMargin(Request request) {
+        long quota = settings.quotaBytes();
+        return quota > 0 && store.sizeBytes() + cost(request) >= quota - quota / 16;
+    }
+
+    /**
      * Whether the data in use have reached this member's own quota. It differs between members, so it decides no
      * outcome. Compacted data do not count: they are reclaimed in the background, also where nobody defragments.
      */
@@ -457,7 +466,11 @@ public final class Machine {
 
     /** Why {@code principal} lacks a privilege, or null. */
     public @Nullable EtcdError refusal(Principal principal, Privilege privilege) {
-        return privilege == Privilege.ROOT ? rules.root(accounts(), principal) : rules.named(accounts(), principal);
+        return switch (privilege) {
+            case AUTHENTICATED -> rules.named(accounts(), principal);
+            case USER -> rules.existingUser(accounts(), principal);
+            case ROOT -> rules.root(accounts(), principal);
+        };
     }
 
     /** Why {@code principal} may not execute {@code request} in the current local state, or null. */

@@ -2,6 +2,7 @@ package dev.akkad.store;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.Fences;
+import dev.akkad.machine.auth.Tenant;
 import dev.akkad.machine.lease.Lease;
 import dev.akkad.machine.lineage.Lineage;
 import dev.akkad.machine.mvcc.KeyValue;
@@ -44,6 +45,7 @@ final class SnapshotImport {
     private long liveBytes;
     private long revision;
     private long hash;
+    private boolean hasTenants;
 
     SnapshotImport(Path source, SnapshotFile file, StoreBuilder target, ReadProgress progress) {
         this.source = source;
@@ -81,8 +83,10 @@ final class SnapshotImport {
             Bytes compacted = RevisionCodec.encode(new Revision(revision, 0));
             addToBucket(Bucket.META, SCHEDULED.unsafeArray(), compacted.unsafeArray());
         }
+        if (hasTenants || options.standby()) {
+            addToMeta(Protocol.RECORD, (hasTenants ? Protocol.TENANTS : Protocol.STANDBY).encode());
+        }
         if (options.standby()) {
-            addToMeta(Protocol.RECORD, Protocol.STANDBY.encode());
             addToMeta(StandbyState.RECORD, StandbyState.RESTORED.encode());
         }
         hash = 1L << Integer.SIZE | content.getValue();
@@ -147,6 +151,7 @@ final class SnapshotImport {
             throw new DamagedException(
                     source + " is not an etcd snapshot: bucket " + bucket.etcdName() + ": " + e.getMessage(), e);
         }
+        hasTenants |= bucket == Bucket.AUTH && Bytes.wrap(key).startsWith(Tenant.KEY_PREFIX);
         record(StoreFormat.bucketKey(bucket, key), value);
     }
 

@@ -17,6 +17,7 @@ import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Principal;
 import dev.akkad.machine.request.Protocol;
 import dev.akkad.machine.request.Request;
+import dev.akkad.machine.storage.MachineStore.Bucket;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -89,6 +90,28 @@ final class TenantsTest {
         kit.root(new AuthRequest.TenantAdd(name, b("a"), NO_LIMITS, false, Capacity.ANY));
         kit.root(new AuthRequest.TenantRemove(name));
         assertThat(kit.refusal("alice", put("a", "v"))).isNull();
+    }
+
+    /** Members of that release may still apply the log, and would not change the record. */
+    @Test
+    void aTenantThatAnOlderReleaseHasRestoredChangesOnlyWithTheProtocol() {
+        Tenant restored = new Tenant("alice", b("/alice/"), NO_LIMITS, true, true);
+        kit.enabled().store.put(Bucket.AUTH, restored.key(), restored.encode());
+        kit.root(put("/flushes", "the store"));
+        AuthKit upgraded = kit.reopened();
+
+        upgraded.root(new AuthRequest.UserDelete("alice"));
+
+        assertThat(upgraded.reopened().machine.accounts().tenants()).containsExactly(restored);
+    }
+
+    @Test
+    void aLimitOnLeasesOutlastsItsUser() {
+        kit.enabled().root(add("pay", new Amounts(Amounts.UNLIMITED, Amounts.UNLIMITED, 1)));
+        kit.root(new AuthRequest.UserDelete("pay"));
+
+        assertThat(kit.reopened().machine.tenants().growth(new Request.LeaseGrant(1, 60, "pay")))
+                .containsEntry("pay", new Amounts(0, 0, 1));
     }
 
     @Test

@@ -47,7 +47,7 @@ public final class TenantCalls {
 
     public static void list(GrpcCall call, byte[] message) throws InvalidProtocolBufferException {
         String name = TenantListRequest.parseFrom(message).getName();
-        whenCurrent(call, Privilege.AUTHENTICATED, occupancy -> {
+        whenCurrent(call, Privilege.USER, occupancy -> {
             List<TenantUsage> seen = occupancy.tenants();
             call.complete(TenantList.newBuilder()
                     .addAllTenants(seen.stream()

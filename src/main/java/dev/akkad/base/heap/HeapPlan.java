@@ -121,6 +121,11 @@ public record HeapPlan(long heapBytes) {
         return limitBytes() / 20 + Math.min(ownLeaseBytes, limitBytes() / 10);
     }
 
+    /** Below this, no grant of a lease is refused. */
+    public long grantableBytes() {
+        return limitBytes() - grantMarginBytes(Long.MAX_VALUE);
+    }
+
     public boolean isNearLimit(long dataBytes) {
         return dataBytes >= percent(WARNING_PERCENT, limitBytes());
     }

@@ -31,6 +31,11 @@ public record Tenant(String name, Bytes prefix, Amounts limits, boolean hasUser,
         return new Tenant(name, prefix, limits, ownsUser, ownsRole);
     }
 
+    /** A limit on leases goes on holding for a user of its name that root has deleted and added again. */
+    public boolean countsLeases() {
+        return hasUser || limits.leases() != Amounts.UNLIMITED;
+    }
+
     public Bytes key() {
         return Bytes.utf8(KEY_PREFIX.utf8() + name);
     }

@@ -130,8 +130,8 @@ public enum EtcdError {
     TOO_MANY_TENANTS(Code.FAILED_PRECONDITION, "akkad: a cluster has at most 10,000 tenants"),
     NOTHING_COMPACTS(
             Code.FAILED_PRECONDITION,
-            "akkad: nothing compacts, so the tenant's history would fill its limit; set --auto-compaction-retention on"
-                    + " every member, or use --force if another program compacts"),
+            "akkad: nothing compacts periodically, so the tenant's history would fill its limit; set"
+                    + " --auto-compaction-retention on every member, or use --force if another program compacts"),
     TENANTS_EXCEED_QUOTA(
             Code.FAILED_PRECONDITION,
             "akkad: the limits of all tenants would exceed the quota; lower one, raise --quota-backend-bytes, or use"

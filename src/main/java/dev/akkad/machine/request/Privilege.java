@@ -4,6 +4,8 @@ package dev.akkad.machine.request;
 public enum Privilege {
     /** The caller has presented a user name. */
     AUTHENTICATED,
+    /** The caller is an existing user, and its token is not outdated. */
+    USER,
     /** The caller has the root role. */
     ROOT
 }

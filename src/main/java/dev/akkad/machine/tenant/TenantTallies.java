@@ -130,7 +130,7 @@ public final class TenantTallies implements SizeListener {
     private TenantUsage usage(Tally tally) {
         Tenant tenant = tally.tenant;
         Sum sum = tally.sum;
-        long held = tenant.hasUser() ? leases.heldBy(tenant.name()) : 0;
+        long held = tenant.countsLeases() ? leases.heldBy(tenant.name()) : 0;
         Amounts used = new Amounts(sum.liveBytes + sum.historyBytes, sum.keys, held);
         return new TenantUsage(tenant, used, sum.historyBytes, Amounts.ZERO);
     }
@@ -145,9 +145,20 @@ public final class TenantTallies implements SizeListener {
             case Request.Txn txn -> growth(txn);
             case Request.LeaseGrant grant -> {
                 Tally tally = byName.get(grant.owner());
-                yield tally != null && tally.tenant.hasUser() ? Map.of(grant.owner(), ONE_LEASE) : Map.of();
+                yield tally != null && tally.tenant.countsLeases() ? Map.of(grant.owner(), ONE_LEASE) : Map.of();
             }
             default -> Map.of();
+        };
+    }
+
+    /** Whether the request stores a key's present value again, so that its growth depends on the writes before it. */
+    public static boolean keepsValue(Request request) {
+        return switch (request) {
+            case Request.Put put -> put.ignoreValue();
+            case Request.Txn txn ->
+                txn.success().stream().anyMatch(TenantTallies::keepsValue)
+                        || txn.failure().stream().anyMatch(TenantTallies::keepsValue);
+            default -> false;
         };
     }
 

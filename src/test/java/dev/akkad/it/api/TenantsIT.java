@@ -63,7 +63,7 @@ final class TenantsIT {
                             .ok())
                     .contains("exists already")
                     .doesNotContain("downgraded");
-            assertRefused(run(cluster, "tenant update events --bytes 4MiB"), "which has 3.5 MiB for tenants");
+            assertRefused(run(cluster, "tenant update events --bytes 4MiB"), "which has 3.0 MiB for tenants");
             IntStream.range(0, 3)
                     .forEach(_ -> run(cluster, "put /events/k " + VALUE).ok());
 
@@ -121,6 +121,7 @@ final class TenantsIT {
             assertThat(HttpPage.get(metrics + "/metrics").lines("akkad_tenant_near_limit"))
                     .contains("akkad_tenant_near_limit{tenant=\"pay\"} 1");
 
+            assertRefused(run(cluster, "tenant remove pay --delete-keys" + PAY), "permission denied");
             assertThat(run(cluster, "tenant remove pay --delete-keys" + ROOT).ok())
                     .contains("with its user", "Keys deleted: 1");
             assertRefused(run(cluster, "get /pay/" + PAY), "authentication failed");
@@ -146,6 +147,20 @@ final class TenantsIT {
         assertThat(run(cluster, "get /pay/1 --print-value-only" + PAY).ok()).isEqualTo("w");
         run(cluster, "lease keep-alive --once " + lease + PAY).ok();
         assertThat(run(cluster, "del /pay/1" + PAY).ok()).isEqualTo("1");
+    }
+
+    @Test
+    void aTenantThatMayTakeTheWholeQuotaRaisesNoAlarm() {
+        try (TestCluster cluster = TestCluster.of(1, "--quota-backend-bytes=4MiB")) {
+            run(cluster, "tenant add big --prefix /big/ --bytes 8MiB --force").ok();
+
+            Eventually.holds(
+                    "the tenant is refused",
+                    () -> run(cluster, "put /big/k " + VALUE).stderr().contains(FULL));
+
+            run(cluster, "put /other v").ok();
+            assertThat(run(cluster, "alarm list").ok()).isEmpty();
+        }
     }
 
     @Test

@@ -78,6 +78,9 @@ final class TenantsMoveIT {
 
             assertThat(ctl(subject, "tenant list")).contains("1 of 1");
             assertFull(subject, "/pay/second");
+            assertThat(ctl(subject, "tenant add shop --prefix /shop/ --force"))
+                    .as("the restore has ended downgrades")
+                    .doesNotContain("first tenant");
         }
     }
 }

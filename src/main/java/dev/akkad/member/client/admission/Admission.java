@@ -55,8 +55,12 @@ public final class Admission {
         this.deleteRoom = member.peerState().deleteRoom;
         this.wakeRaft = wakeRaft;
         this.heapRoom = new HeapRoom(member);
-        this.tenantRoom = new TenantRoom(machineState::machine, env.clock());
-        this.tenantChanges = new TenantChanges(env.settings(), member.peerState().protocols, heapRoom);
+        this.tenantRoom = new TenantRoom(
+                machineState::machine,
+                this::passBarrier,
+                env.settings().limits().queues(),
+                env.clock());
+        this.tenantChanges = new TenantChanges(env, member.peerState(), heapRoom);
         this.alarms = new Alarms(env.settings(), machineState, this::proposeUnchecked);
     }
 
@@ -75,7 +79,7 @@ public final class Admission {
             return;
         }
         // Before the checks of the disk and the quota, because a tenant's excess must raise no alarm.
-        Map<String, Amounts> growth = machine.tenants().growth(request);
+        Map<String, Amounts> growth = growthOfTenants(machine, principal, request);
         EtcdError ofTenant = refusalOfTenant(machine, principal, request, growth);
         if (ofTenant != null) {
             refuse(reply, ofTenant);
@@ -110,15 +114,28 @@ public final class Admission {
         }
     }
 
+    /**
+     * A write that is denied here is also refused when it is applied, unless this member is behind its caller's token.
+     * It counts for no tenant, so that a stranger neither takes a tenant's share nor learns that it is full.
+     */
+    private static Map<String, Amounts> growthOfTenants(Machine machine, Principal principal, Request request) {
+        Map<String, Amounts> growth = machine.tenants().growth(request);
+        boolean isDenied = !growth.isEmpty()
+                && machine.refusal(principal, request) != null
+                && principal.authRevision() <= machine.accounts().revision();
+        return isDenied ? Map.of() : growth;
+    }
+
     private @Nullable EtcdError refusalOfTenant(
             Machine machine, Principal principal, Request request, Map<String, Amounts> growth) {
-        String full = growth.isEmpty() ? null : TenantRoom.exceeded(machine, growth);
-        if (full == null) {
+        if (growth.isEmpty()) {
             return tenantChanges.refusal(machine, principal, request);
         }
-        // A stranger must not learn that the tenant is full.
-        return Objects.requireNonNullElseGet(
-                machine.refusal(principal, request), () -> tenantRoom.refusal(full, growth));
+        String full = TenantRoom.exceeded(machine, growth);
+        if (full != null) {
+            return tenantRoom.refusal(full, growth);
+        }
+        return machine.leavesNoMargin(request) ? EtcdError.NO_SPACE : null;
     }
 
     /** A write that only needs room in the heap and on the disks. @param growth what it adds to each tenant */
@@ -144,23 +161,32 @@ public final class Admission {
         PendingRequests.Waiting waiting = waiting(
                         write.proposal(), release.equals(DeleteRoom.UNRESERVED) ? reply : new Releasing(reply, release))
                 .growing(write.cost().bytes());
-        enqueue(Releases.isRelease(request) ? waiting.releasing() : waiting, write.proposal(), write.growth());
+        enqueue(Releases.isRelease(request) ? waiting.releasing() : waiting, write);
     }
 
-    private void enqueue(PendingRequests.Waiting waiting, Proposal proposal, Map<String, Amounts> growth) {
-        if (growth.isEmpty()) {
+    private void enqueue(PendingRequests.Waiting waiting, Checked checked) {
+        Proposal proposal = checked.proposal();
+        if (checked.growth().isEmpty()) {
             if (inFlight.pending.admit(waiting)) {
                 inFlight.proposals.offer(proposal, wakeRaft);
             }
             return;
         }
         TenantRoom.Write write = new TenantRoom.Write(
-                growth,
+                checked.request(),
+                proposal.payload().length(),
+                checked.growth(),
                 () -> inFlight.proposals.offer(proposal, wakeRaft),
                 error -> inFlight.refuse(proposal.id(), error));
-        if (inFlight.pending.admit(waiting.endingWith(() -> tenantRoom.end(write)))) {
+        if (inFlight.pending.admit(waiting.endingWith(mayStillCommit -> tenantRoom.end(write, mayStillCommit)))) {
             tenantRoom.begin(write);
         }
+    }
+
+    private void passBarrier(Runnable onApplied, Runnable onFailed) {
+        proposeUnchecked(
+                new Request.Alarm(Request.Alarm.Action.GET, 0, Request.AlarmType.NONE),
+                outcome -> (outcome instanceof Outcome.Done ? onApplied : onFailed).run());
     }
 
     /** Not at a time-out, after which the entry may still commit. */

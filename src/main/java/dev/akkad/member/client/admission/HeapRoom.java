@@ -139,12 +139,12 @@ public final class HeapRoom {
                 : 0;
     }
 
-    /** The limit of the data on the voter with the smallest heap. */
-    long limitBytes(Machine machine) {
+    /** What the voter with the smallest heap holds before it refuses a grant. */
+    long grantableBytes(Machine machine) {
         return voters(machine).heaps().stream()
-                .mapToLong(heap -> heap.plan().limitBytes())
+                .mapToLong(heap -> heap.plan().grantableBytes())
                 .min()
-                .orElse(env.heap().plan().limitBytes());
+                .orElse(env.heap().plan().grantableBytes());
     }
 
     /**

@@ -9,8 +9,11 @@ import dev.akkad.machine.request.Principal;
 import dev.akkad.machine.request.Protocol;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.tenant.TenantRules;
-import dev.akkad.member.peer.state.PeerProtocols;
+import dev.akkad.member.peer.state.PeerState;
+import dev.akkad.member.runtime.environment.MemberEnvironment;
 import dev.akkad.member.runtime.settings.MemberSettings;
+import dev.akkad.member.runtime.settings.MemberSettings.AutoCompaction;
+import dev.akkad.member.runtime.time.Clock;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -20,25 +23,32 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TenantChanges {
     private final MemberSettings settings;
-    private final PeerProtocols protocols;
+    private final Clock clock;
+    private final PeerState peers;
     private final HeapRoom heapRoom;
 
-    TenantChanges(MemberSettings settings, PeerProtocols protocols, HeapRoom heapRoom) {
-        this.settings = settings;
-        this.protocols = protocols;
+    TenantChanges(MemberEnvironment env, PeerState peers, HeapRoom heapRoom) {
+        this.settings = env.settings();
+        this.clock = env.clock();
+        this.peers = peers;
         this.heapRoom = heapRoom;
     }
 
-    /** Compacted data may take an eighth of the quota until they are reclaimed, so tenants get the rest. */
+    /**
+     * The last quarter of the quota is for compacted data that are not reclaimed yet, and for what tenants exceed their
+     * limits by. A member that keeps a number of revisions never compacts while a full tenant adds none.
+     */
     public Capacity capacity(Machine machine) {
         long quota = settings.limits().quotaBytes();
+        AutoCompaction compaction = settings.autoCompaction();
         boolean isCompactedByKubernetes = !machine.browser()
                 .history(HeapRoom.KUBERNETES_COMPACTION_KEY, machine.revision(), 1)
                 .isEmpty();
         return new Capacity(
-                quota > 0 ? quota - quota / 8 : Long.MAX_VALUE,
-                heapRoom.limitBytes(machine),
-                settings.autoCompaction().retention() > 0 || isCompactedByKubernetes);
+                quota > 0 ? quota - quota / 4 : Long.MAX_VALUE,
+                heapRoom.grantableBytes(machine),
+                (compaction.mode() == AutoCompaction.Mode.PERIODIC && compaction.retention() > 0)
+                        || isCompactedByKubernetes);
     }
 
     /** Returns null for a change that may be proposed, and for any request that has nothing to do with tenants. */
@@ -58,12 +68,14 @@ public final class TenantChanges {
         return refusal;
     }
 
+    /** A member that is down may come back with an older release. */
     private boolean isSupported(Machine machine) {
         List<Long> others = machine.members().stream()
                 .map(MemberRecord::id)
                 .filter(id -> id != settings.memberId())
                 .toList();
         return machine.protocol().includes(Protocol.TENANTS)
-                || protocols.lowest(others).orElse(Protocol.FIRST).includes(Protocol.TENANTS);
+                || (others.stream().allMatch(other -> peers.connections.isConnected(other, clock.monotonicMillis()))
+                        && peers.protocols.lowest(others).orElse(Protocol.FIRST).includes(Protocol.TENANTS));
     }
 }

@@ -4,15 +4,21 @@ import dev.akkad.base.LogThrottle;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.auth.Amounts;
 import dev.akkad.machine.request.EtcdError;
+import dev.akkad.machine.request.Request;
+import dev.akkad.machine.tenant.TenantTallies;
 import dev.akkad.machine.tenant.TenantUsage;
+import dev.akkad.member.runtime.settings.QueueLimits;
 import dev.akkad.member.runtime.time.Clock;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.SequencedSet;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -33,32 +39,57 @@ public final class TenantRoom {
     /** What the other members have in flight, and so may add beyond a limit, is at most this fraction of it. */
     private static final int UNSEEN_SHARE = 16;
 
+    /** One tenant's waiting writes take at most this fraction of the places and bytes that all requests share. */
+    private static final int BACKLOG_SHARE = 8;
+
+    /** Sends an empty entry through the log. Once it is applied here, so is what this member has proposed before. */
+    interface Barrier {
+        void pass(Runnable onApplied, Runnable onFailed);
+    }
+
     private record Refusal(Amounts growth, long atMillis) {}
 
-    /** One tenant's writes on this member. It exists while some are in flight, and their end moves the queue. */
+    /** One tenant's writes on this member. It exists while some wait or are in flight. */
     private static final class Gate {
         final SequencedSet<Write> waiting = new LinkedHashSet<>();
+        long waitingBytes;
         Amounts inFlight = Amounts.ZERO;
         int writes;
     }
 
     /** A write that grows some tenants. Its fields are guarded by the room. */
     static final class Write {
-        private final Map<String, Amounts> growth;
+        private final Request request;
+        private final int entryBytes;
         private final Runnable propose;
         private final Consumer<EtcdError> refuse;
-        private @Nullable Gate queue;
-        private boolean isInFlight;
-        private boolean hasEnded;
+        private Map<String, Amounts> growth;
+        private State state = State.NEW;
 
-        Write(Map<String, Amounts> growth, Runnable propose, Consumer<EtcdError> refuse) {
+        Write(
+                Request request,
+                int entryBytes,
+                Map<String, Amounts> growth,
+                Runnable propose,
+                Consumer<EtcdError> refuse) {
+            this.request = request;
+            this.entryBytes = entryBytes;
             this.growth = growth;
             this.propose = propose;
             this.refuse = refuse;
         }
     }
 
+    private enum State {
+        NEW,
+        WAITING,
+        IN_FLIGHT,
+        ENDED
+    }
+
     private final Supplier<@Nullable Machine> machines;
+    private final Barrier barrier;
+    private final QueueLimits limits;
     private final Clock clock;
     private final LogThrottle lines = LogThrottle.perMinute(6);
     private final Map<String, Refusal> refusals = new ConcurrentHashMap<>();
@@ -66,8 +97,13 @@ public final class TenantRoom {
     // Guarded by this.
     private final Map<String, Gate> gates = new HashMap<>();
 
-    TenantRoom(Supplier<@Nullable Machine> machines, Clock clock) {
+    /** What writes may still add that have timed out. It counts as one write in flight until a barrier has passed. */
+    private Map<String, Amounts> undecided = new HashMap<>();
+
+    TenantRoom(Supplier<@Nullable Machine> machines, Barrier barrier, QueueLimits limits, Clock clock) {
         this.machines = machines;
+        this.barrier = barrier;
+        this.limits = limits;
         this.clock = clock;
     }
 
@@ -101,80 +137,152 @@ public final class TenantRoom {
 
     /** Proposes or refuses the write, now or later. {@link #end} must follow. */
     void begin(Write write) {
-        Runnable next;
+        List<Runnable> next = new ArrayList<>(1);
         synchronized (this) {
-            next = write.hasEnded ? null : decide(write, null);
-        }
-        if (next != null) {
-            next.run();
-        }
-    }
-
-    /** Call when the write is applied, refused or given up. Its effect is in the tenant's usage by then. */
-    void end(Write write) {
-        List<Runnable> next = new ArrayList<>(0);
-        synchronized (this) {
-            write.hasEnded = true;
-            if (write.queue != null) {
-                write.queue.waiting.remove(write);
+            if (!undecided.isEmpty()) {
+                Map<String, Amounts> before = undecided;
+                undecided = new HashMap<>();
+                next.add(() -> barrier.pass(() -> settle(before, false), () -> settle(before, true)));
             }
-            if (write.isInFlight) {
-                count(write, -1);
-                write.growth.keySet().forEach(tenant -> advance(tenant, next));
+            if (write.state == State.NEW && isBacklogFull(write)) {
+                next.add(() -> write.refuse.accept(EtcdError.TOO_MANY_REQUESTS));
+            } else if (write.state == State.NEW) {
+                queue(write);
+                advance(write.growth.keySet(), next);
             }
         }
         next.forEach(Runnable::run);
     }
 
-    private void advance(String tenant, List<Runnable> next) {
-        Gate gate = Objects.requireNonNull(gates.get(tenant));
-        while (!gate.waiting.isEmpty()) {
-            Write first = gate.waiting.getFirst();
-            Runnable step = decide(first, gate);
-            if (first.queue == gate) {
-                break;
+    /** @param mayStillCommit is false if the write was never proposed, or its effect is in the tenant's usage */
+    void end(Write write, boolean mayStillCommit) {
+        List<Runnable> next = new ArrayList<>(0);
+        synchronized (this) {
+            if (write.state == State.WAITING) {
+                unqueue(write);
+            } else if (write.state == State.IN_FLIGHT) {
+                land(write.growth, mayStillCommit);
             }
-            gate.waiting.remove(first);
-            if (step != null) {
-                next.add(step);
+            write.state = State.ENDED;
+            advance(write.growth.keySet(), next);
+        }
+        next.forEach(Runnable::run);
+    }
+
+    private void settle(Map<String, Amounts> growth, boolean mayStillCommit) {
+        List<Runnable> next = new ArrayList<>(0);
+        synchronized (this) {
+            land(growth, mayStillCommit);
+            advance(growth.keySet(), next);
+        }
+        next.forEach(Runnable::run);
+    }
+
+    private void land(Map<String, Amounts> growth, boolean mayStillCommit) {
+        growth.forEach((tenant, amounts) -> {
+            Gate gate = gate(tenant);
+            if (!mayStillCommit || undecided.containsKey(tenant)) {
+                gate.writes--;
+            }
+            if (mayStillCommit) {
+                undecided.merge(tenant, amounts, Amounts::plus);
+            } else {
+                gate.inFlight = gate.inFlight.plus(amounts.times(-1));
+            }
+        });
+    }
+
+    private boolean isBacklogFull(Write write) {
+        for (String tenant : write.growth.keySet()) {
+            Gate gate = gates.get(tenant);
+            if (gate != null
+                    && (gate.waiting.size() > limits.requests() / BACKLOG_SHARE
+                            || gate.waitingBytes > limits.proposalBytes() / BACKLOG_SHARE)) {
+                return true;
             }
         }
-        if (gate.writes == 0) {
-            gates.remove(tenant);
+        return false;
+    }
+
+    /** A write takes its place at all its tenants at once, so that their queues agree on who is the oldest. */
+    private void queue(Write write) {
+        write.state = State.WAITING;
+        for (String tenant : write.growth.keySet()) {
+            Gate gate = gate(tenant);
+            gate.waiting.add(write);
+            gate.waitingBytes += write.entryBytes;
         }
     }
 
-    /**
-     * Returns what to do once the lock is released, or null if the write now waits.
-     *
-     * @param turn the gate at which the write is the first
-     */
-    private @Nullable Runnable decide(Write write, @Nullable Gate turn) {
-        write.queue = null;
+    private void unqueue(Write write) {
+        for (String tenant : write.growth.keySet()) {
+            Gate gate = gate(tenant);
+            gate.waiting.remove(write);
+            gate.waitingBytes -= write.entryBytes;
+        }
+    }
+
+    private Gate gate(String tenant) {
+        return gates.computeIfAbsent(tenant, _ -> new Gate());
+    }
+
+    /** Decides the writes whose turn has come. It adds to {@code next} what to do once the lock is released. */
+    private void advance(Set<String> tenants, List<Runnable> next) {
+        Queue<String> moved = new ArrayDeque<>(tenants);
+        for (String tenant = moved.poll(); tenant != null; tenant = moved.poll()) {
+            Gate gate = gate(tenant);
+            if (!gate.waiting.isEmpty()) {
+                Write first = gate.waiting.getFirst();
+                Set<String> queues = first.growth.keySet();
+                Runnable step = decide(first);
+                if (step != null) {
+                    next.add(step);
+                    moved.addAll(queues);
+                }
+            } else if (gate.writes == 0) {
+                gates.remove(tenant);
+            }
+        }
+    }
+
+    /** Returns null if the write goes on waiting. */
+    private @Nullable Runnable decide(Write write) {
         Machine machine = machines.get();
+        if (machine != null && !hasItsTurn(machine, write)) {
+            return null;
+        }
+        unqueue(write);
+        write.state = State.ENDED;
         if (machine == null) {
             return () -> write.refuse.accept(EtcdError.TIMEOUT); // A snapshot is replacing it.
+        }
+        if (TenantTallies.keepsValue(write.request)) {
+            write.growth = machine.tenants().growth(write.request);
         }
         String full = exceeded(machine, write.growth);
         if (full != null) {
             return () -> write.refuse.accept(refusal(full, write.growth));
         }
-        for (Map.Entry<String, Amounts> part : write.growth.entrySet()) {
-            Gate gate = gates.get(part.getKey());
-            boolean isBusy = gate != null && gate.writes > 0;
-            if (gate != null && isBusy && !(isNext(gate, turn) && fitsShare(machine, gate, part))) {
-                write.queue = gate;
-                gate.waiting.add(write);
-                return null;
-            }
-        }
-        write.isInFlight = true;
-        count(write, 1);
+        write.state = State.IN_FLIGHT;
+        write.growth.forEach((tenant, amounts) -> {
+            Gate gate = gate(tenant);
+            gate.inFlight = gate.inFlight.plus(amounts);
+            gate.writes++;
+        });
         return write.propose;
     }
 
-    private static boolean isNext(Gate gate, @Nullable Gate turn) {
-        return gate == turn || gate.waiting.isEmpty();
+    /** A put that keeps a value waits for all earlier writes, because they decide how large that value is. */
+    private boolean hasItsTurn(Machine machine, Write write) {
+        for (Map.Entry<String, Amounts> part : write.growth.entrySet()) {
+            Gate gate = gate(part.getKey());
+            boolean mayJoin =
+                    gate.writes == 0 || (!TenantTallies.keepsValue(write.request) && fitsShare(machine, gate, part));
+            if (gate.waiting.getFirst() != write || !mayJoin) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static boolean fitsShare(Machine machine, Gate gate, Map.Entry<String, Amounts> part) {
@@ -186,13 +294,5 @@ public final class TenantRoom {
         int others = Math.max(0, machine.members().size() - 1);
         return part.getValue().fitsBeside(usage.used().plus(gate.inFlight), limits)
                 && part.getValue().fitsBeside(gate.inFlight.times(UNSEEN_SHARE * others), limits);
-    }
-
-    private void count(Write write, int sign) {
-        write.growth.forEach((tenant, amounts) -> {
-            Gate gate = gates.computeIfAbsent(tenant, _ -> new Gate());
-            gate.inFlight = gate.inFlight.plus(amounts.times(sign));
-            gate.writes += sign;
-        });
     }
 }

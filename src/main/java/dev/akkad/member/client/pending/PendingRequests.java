@@ -61,6 +61,11 @@ public final class PendingRequests {
         TRANSFER
     }
 
+    /** Is told once that a request is no longer pending, for whatever reason. */
+    public interface Ending {
+        void onEnded(boolean mayStillCommit);
+    }
+
     /** A pending request; its progress decides which timeout error it gets. */
     public static final class Waiting {
         private final long id;
@@ -71,7 +76,7 @@ public final class PendingRequests {
         private boolean isDelete;
         private boolean isRenewal;
         private boolean isPaced;
-        private @Nullable Runnable onEnd;
+        private @Nullable Ending ending;
         private volatile Reply<Outcome> reply;
         private volatile @Nullable Reservation reservation;
         private volatile @Nullable Handed handed;
@@ -97,9 +102,9 @@ public final class PendingRequests {
             return this;
         }
 
-        /** Call before it is registered. The task runs once it is no longer pending, for whatever reason. */
-        public Waiting endingWith(Runnable task) {
-            onEnd = task;
+        /** Call before it is registered. */
+        public Waiting endingWith(Ending listener) {
+            ending = listener;
             return this;
         }
 
@@ -248,6 +253,10 @@ public final class PendingRequests {
 
     /** @return the request's reply handle; null if it was already removed */
     private @Nullable Reply<Outcome> remove(long id) {
+        return remove(id, false);
+    }
+
+    private @Nullable Reply<Outcome> remove(long id, boolean isApplied) {
         Waiting waiting = byId.remove(id);
         if (waiting == null) {
             return null;
@@ -262,11 +271,12 @@ public final class PendingRequests {
         // It stays in byAge while an older request is pending, and must not retain its call or its entry.
         waiting.reply = ANSWERED;
         waiting.reservation = null;
+        boolean mayStillCommit = waiting.handedOver() && !isApplied;
         waiting.handed = null;
-        Runnable onEnd = waiting.onEnd;
-        if (onEnd != null) {
-            waiting.onEnd = null;
-            onEnd.run();
+        Ending ending = waiting.ending;
+        if (ending != null) {
+            waiting.ending = null;
+            ending.onEnded(mayStillCommit);
         }
         return reply;
     }
@@ -379,7 +389,7 @@ public final class PendingRequests {
 
     /** The same for a proposal that was applied. */
     public void completeApplied(long id, Applied applied) {
-        Reply<Outcome> reply = remove(id);
+        Reply<Outcome> reply = remove(id, true);
         if (reply != null) {
             reply.onApplied(applied);
             reply.complete(applied.outcome());

@@ -8,6 +8,7 @@ import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.tenant.TenantKit;
+import dev.akkad.member.runtime.settings.QueueLimits;
 import dev.akkad.member.runtime.system.SystemClock;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -25,12 +26,21 @@ final class TenantRoomTest {
     /** A sixteenth of the limit, divided among two other members. */
     private static final int SHARE = KEYS / 32;
 
+    private static final QueueLimits QUEUES = QueueLimits.forLog(1 << 20);
+
     private final MachineKit kit = new MachineKit();
     private final List<TenantRoom> members = IntStream.range(0, 3)
-            .mapToObj(_ -> new TenantRoom(() -> kit.machine, new SystemClock()))
+            .mapToObj(_ -> new TenantRoom(() -> kit.machine, this::sendBarrier, QUEUES, new SystemClock()))
             .toList();
     private final Queue<Call> log = new ArrayDeque<>();
     private final List<EtcdError> refusals = new ArrayList<>();
+    private final Queue<Barrier> barriers = new ArrayDeque<>();
+
+    private record Barrier(Runnable onApplied, Runnable onFailed) {}
+
+    private void sendBarrier(Runnable onApplied, Runnable onFailed) {
+        barriers.add(new Barrier(onApplied, onFailed));
+    }
 
     private final class Call {
         final TenantRoom room;
@@ -40,10 +50,11 @@ final class TenantRoomTest {
         Call(int member, Request request) {
             this.room = members.get(member);
             this.request = request;
-            this.write = new TenantRoom.Write(kit.machine.tenants().growth(request), () -> log.add(this), error -> {
-                refusals.add(error);
-                end();
-            });
+            this.write = new TenantRoom.Write(
+                    request, 1, kit.machine.tenants().growth(request), () -> log.add(this), error -> {
+                        refusals.add(error);
+                        end();
+                    });
         }
 
         Call begin() {
@@ -52,7 +63,7 @@ final class TenantRoomTest {
         }
 
         void end() {
-            room.end(write);
+            room.end(write, false);
         }
     }
 
@@ -131,7 +142,60 @@ final class TenantRoomTest {
     }
 
     @Test
-    void writesThatTimeOutGiveTheirRoomBack() {
+    void aTransactionIsOvertakenAtNeitherOfItsTenants() {
+        create(0, "/a/1", 2 * SHARE);
+        create(0, "/b/1", 3 * SHARE);
+        Call both = new Call(0, MachineKit.then(MachineKit.put("/a/both", ""), MachineKit.put("/b/both", ""))).begin();
+        create(0, "/a/2", 5 * SHARE);
+        create(0, "/b/2", 5 * SHARE);
+
+        while (log.element() != both) {
+            Call call = log.remove();
+            kit.done(call.request);
+            call.end();
+        }
+        assertThat(kit.machine.liveKeys()).isEqualTo(5 * SHARE);
+    }
+
+    @Test
+    void aPutThatKeepsAValueCountsTheOneBeforeIt() {
+        kit.done(TenantKit.add("c", TenantKit.bytes(1 << 20)));
+        kit.done(MachineKit.put("/c/k", "small"));
+
+        new Call(0, MachineKit.put("/c/k", "v".repeat(30_000))).begin();
+        Request again = new Request.Put(MachineKit.b("/c/k"), MachineKit.b(""), 0, false, true, false);
+        IntStream.range(0, 100).forEach(_ -> new Call(0, again).begin());
+        applyAll();
+
+        assertThat(kit.machine.tenants().all().getLast().used().bytes()).isBetween(1_000_000L, 1L << 20);
+    }
+
+    @Test
+    void writesThatTimeOutKeepTheirShareUntilABarrierHasPassed() {
+        create(0, "/a/old", SHARE).forEach(call -> call.room.end(call.write, true));
+        log.clear();
+
+        create(0, "/a/1", 2);
+        barriers.remove().onFailed().run();
+        create(0, "/a/2", 2);
+        assertThat(log).isEmpty();
+
+        barriers.remove().onApplied().run();
+        assertThat(log).hasSize(4);
+        create(0, "/a/3", KEYS);
+        assertThat(log).hasSize(SHARE);
+        assertThat(barriers).isEmpty();
+    }
+
+    @Test
+    void aTenantsBacklogLeavesMostPlacesToTheOthers() {
+        create(0, "/a/", QUEUES.requests() / 4);
+
+        assertThat(refusals).containsOnly(EtcdError.TOO_MANY_REQUESTS).hasSizeGreaterThan(QUEUES.requests() / 9);
+    }
+
+    @Test
+    void writesThatWereNotProposedGiveTheirRoomBack() {
         create(0, "/a/", KEYS).reversed().forEach(Call::end);
         Call expiredFirst = new Call(0, MachineKit.put("/a/late", ""));
         expiredFirst.end();

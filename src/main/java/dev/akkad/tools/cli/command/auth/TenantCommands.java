@@ -29,6 +29,12 @@ public final class TenantCommands {
     private static final long UNLIMITED = Long.MAX_VALUE;
     private static final long UNCHANGED = -1;
 
+    private static final TenantAmounts NO_BYTES = TenantAmounts.newBuilder()
+            .setBytes(0)
+            .setKeys(UNCHANGED)
+            .setLeases(UNCHANGED)
+            .build();
+
     private static final List<Flag> LIMITS = List.of(
             Flag.text("bytes", "", "limit on keys, values and their history, such as 400MiB, or none"),
             Flag.text("keys", "", "limit on the number of keys, or none"),
@@ -115,13 +121,19 @@ public final class TenantCommands {
         session.requireWords(1, "tenant remove command requires the tenant's name as its argument");
         TenantList.Row tenant = find(session, session.word(0));
         boolean deletesKeys = session.flags().isSet("delete-keys");
-        // The first delete leaves the tenant if it fails, and the second takes what its user has written since.
-        long deleted = deletesKeys ? deleteKeys(session, tenant) : 0;
+        long deleted = 0;
+        if (deletesKeys) {
+            // This stops its writers, and fails for anybody but root before a key is gone.
+            change(
+                    session,
+                    TenantChange.newBuilder().setKind(TenantChange.Kind.UPDATE).setLimits(NO_BYTES));
+            deleted = deleteKeys(session, tenant);
+        }
         change(session, TenantChange.newBuilder().setKind(TenantChange.Kind.REMOVE));
         session.println("Tenant " + tenant.getName() + " removed" + (tenant.getHasUser() ? ", with its user" : ""));
         session.println(
                 deletesKeys
-                        ? "Keys deleted: " + count(deleted + deleteKeys(session, tenant))
+                        ? "Keys deleted: " + count(deleted)
                         : "Keys kept: " + count(tenant.getUsed().getKeys()));
     }
 
@@ -210,7 +222,9 @@ public final class TenantCommands {
                 share(used.getBytes(), limits.getBytes(), ByteCounts::text),
                 ByteCounts.text(tenant.getHistoryBytes()),
                 share(used.getKeys(), limits.getKeys(), TenantCommands::count),
-                tenant.getHasUser() ? share(used.getLeases(), limits.getLeases(), TenantCommands::count) : "-");
+                tenant.getHasUser() || limits.getLeases() != UNLIMITED
+                        ? share(used.getLeases(), limits.getLeases(), TenantCommands::count)
+                        : "-");
     }
 
     private static String share(long used, long limit, LongFunction<String> text) {
