@@ -29,6 +29,7 @@ public final class Members {
     private static final long TIMEOUT_SECONDS = 10;
     private static final long COMPACTION_SECONDS_MAX = 120;
     private static final long TENANT_BYTES = 1L << 30;
+    private static final long TENANT_KEYS = 100_000;
 
     private Members() {}
 
@@ -152,7 +153,7 @@ public final class Members {
                 .setForce(true)
                 .setLimits(TenantAmounts.newBuilder()
                         .setBytes(TENANT_BYTES)
-                        .setKeys(Integer.MAX_VALUE)
+                        .setKeys(TENANT_KEYS)
                         .setLeases(Long.MAX_VALUE));
         try (Loops loops = new Loops(1)) {
             Connection connection = connect(loops, endpoint);

@@ -11,11 +11,11 @@ import dev.akkad.machine.mvcc.Keyspace;
 import dev.akkad.machine.mvcc.SizeListener;
 import dev.akkad.machine.request.Request;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
@@ -28,13 +28,16 @@ public final class TenantTallies implements SizeListener {
     /** What a record takes beside its key and its value, at most: its revision, its version, its lease and tags. */
     private static final int RECORD_OVERHEAD_BYTES = 72;
 
+    /** With room for so many more keys, any put may pass for a new one, which spares a search of the index. */
+    private static final int AMPLE_KEYS = 20_000;
+
     private static final Amounts ONE_LEASE = new Amounts(0, 0, 1);
 
     private record Sum(long keys, long liveBytes, long historyBytes) {}
 
     private static final class Tally {
-        volatile Tenant tenant;
-        volatile Sum sum;
+        private volatile Tenant tenant;
+        private volatile Sum sum;
 
         Tally(Tenant tenant, Sum sum) {
             this.tenant = tenant;
@@ -52,7 +55,7 @@ public final class TenantTallies implements SizeListener {
 
     // Both maps are replaced, and never changed.
     private volatile NavigableMap<Bytes, Tally> byPrefix = new TreeMap<>();
-    private volatile SortedMap<String, Tally> byName = new TreeMap<>();
+    private volatile Map<String, Tally> byName = Map.of();
 
     private @Nullable Accounts followed;
 
@@ -70,7 +73,7 @@ public final class TenantTallies implements SizeListener {
         }
         followed = accounts;
         NavigableMap<Bytes, Tally> prefixes = new TreeMap<>();
-        SortedMap<String, Tally> names = new TreeMap<>();
+        Map<String, Tally> names = new LinkedHashMap<>();
         for (Tenant tenant : accounts.tenants()) {
             Tally tally = Objects.requireNonNullElseGet(byPrefix.get(tenant.prefix()), () -> counted(tenant));
             tally.tenant = tenant;
@@ -182,8 +185,7 @@ public final class TenantTallies implements SizeListener {
             return Map.of();
         }
         Tenant tenant = tally.tenant;
-        // Without a limit on keys, any put may pass for a new key, which spares a search of the index.
-        boolean needsKey = put.ignoreValue() || tenant.limits().keys() != Amounts.UNLIMITED;
+        boolean needsKey = put.ignoreValue() || tenant.limits().keys() - tally.sum.keys < AMPLE_KEYS;
         KeyVersion live = needsKey ? keyspace.find(put.key(), keyspace.revision()) : null;
         int valueBytes = put.ignoreValue() && live != null
                 ? keyspace.storedLength(live)

@@ -256,8 +256,8 @@ public final class TenantRoom {
         if (machine == null) {
             return () -> write.refuse.accept(EtcdError.TIMEOUT); // A snapshot is replacing it.
         }
-        if (TenantTallies.keepsValue(write.request)) {
-            write.growth = machine.tenants().growth(write.request);
+        if (TenantTallies.keepsValue(write.request) || exceeded(machine, write.growth) != null) {
+            write.growth = machine.tenants().growth(write.request); // The estimate is from before it waited.
         }
         String full = exceeded(machine, write.growth);
         if (full != null) {

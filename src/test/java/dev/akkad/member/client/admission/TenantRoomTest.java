@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.machine.MachineKit;
 import dev.akkad.machine.auth.Amounts;
+import dev.akkad.machine.request.AuthRequest;
+import dev.akkad.machine.request.Capacity;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.machine.request.Request;
@@ -206,6 +208,16 @@ final class TenantRoomTest {
         create(0, "/a/", KEYS);
         applyAll();
         assertThat(kit.machine.liveKeys()).isEqualTo(KEYS);
+    }
+
+    @Test
+    void anOverwriteThatPassedForANewKeyIsNotRefusedAsOne() {
+        kit.done(TenantKit.add("c", new Amounts(Amounts.UNLIMITED, 1_000_000, Amounts.UNLIMITED)));
+        kit.done(MachineKit.put("/c/k", ""));
+        Call overwrite = new Call(0, MachineKit.put("/c/k", ""));
+        kit.done(new AuthRequest.TenantUpdate("c", new Amounts(Amounts.UNCHANGED, 1, Amounts.UNCHANGED), Capacity.ANY));
+
+        assertThat(log).containsExactly(overwrite.begin());
     }
 
     @Test
