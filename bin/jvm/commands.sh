@@ -18,18 +18,18 @@ is_lazy_in_akkadctl() {
         return 0 ;;
       un | und | undo)
         return 0 ;;
-      --auth-jwt-token | --auth-jwt-token-file | --bump-revision | --cacert | --cert | \
-      --changes-interval | --command-timeout | --compare-interval | --consistency | --count | \
-      --data-dir | --depth | --dest-cacert | --dest-cert | --dest-key | --dest-password | \
+      --auth-jwt-token | --auth-jwt-token-file | --bump-revision | --bytes | --cacert | \
+      --cert | --changes-interval | --command-timeout | --compare-interval | --consistency | \
+      --count | --data-dir | --depth | --dest-cacert | --dest-cert | --dest-key | --dest-password | \
       --dest-password-file | --dest-prefix | --dest-user | --dial-timeout | --directory | \
       --discovery-srv | --discovery-srv-name | --duration | --encrypt-to | --endpoints | \
       --from | --full-interval | --generation | --hold-timeout | --identity | --ignore-check | \
       --initial-advertise-peer-urls | --initial-cluster | --initial-cluster-token | --initial-memory-map-size | \
       --interval | --keep-changes | --keep-daily | --keepalive-time | --keepalive-timeout | \
-      --key | --lease | --limit | --linger | --listen-metrics-url | --load | --match | \
-      --max-create-rev | --max-lag | --max-mod-rev | --max-recv-bytes | --max-request-bytes | \
+      --key | --lease | --leases | --limit | --linger | --listen-metrics-url | --load | \
+      --match | --max-create-rev | --max-lag | --max-mod-rev | --max-recv-bytes | --max-request-bytes | \
       --max-txn-ops | --min-create-rev | --min-mod-rev | --name | --namespace | --new-user-password | \
-      --only-rev | --order | --password | --password-file | --patience | --peer-urls | \
+      --only-rev | --order | --owner | --password | --password-file | --patience | --peer-urls | \
       --recipients-file | --rev | --s3-addressing | --s3-cacert | --s3-credentials | \
       --s3-endpoint | --s3-kms-key-id | --s3-region | --s3-sse | --separator | --sort-by | \
       --stale-after | --state-file | --take-over-from | --timeout | --to-rev | --to-time | \

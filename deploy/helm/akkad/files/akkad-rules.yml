@@ -212,6 +212,16 @@ groups:
           severity: critical
         annotations:
           summary: "the heap of {{ $labels.instance }} is full: compact, delete keys, or set -Xmx{{ $value }}m"
+      # With authentication on, only --listen-metrics-urls and root's certificate get the tenants' names.
+      - alert: TenantNearLimit
+        expr: |
+          akkad_tenant_near_limit{job="akkad"} > 0
+          or on (instance) akkad_tenants_near_limit{job="akkad"} > 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "a tenant {{ $labels.tenant }} is at or near a limit: akkadctl tenant list says what helps"
       - alert: ExcessiveDatabaseGrowth
         expr: predict_linear(akkad_quota_used_ratio{job="akkad"}[4h], 4 * 60 * 60) > 1
         for: 10m

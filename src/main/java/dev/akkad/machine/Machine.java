@@ -307,27 +307,8 @@ public final class Machine {
         return Quota.cost(request);
     }
 
-    /** Whether a request would grow the store beyond the quota: the proposer then raises NOSPACE and refuses. */
-    public boolean overQuota(Request request) {
-        long cost = cost(request);
-        return settings.quotaBytes() > 0 && cost > 0 && store.sizeBytes() + cost >= settings.quotaBytes();
-    }
-
-    /**
-     * Whether a request would reach the last sixteenth of the quota, which tenants leave to the others. Compacted data
-     * can take them there until they are reclaimed, and that must raise no alarm.
-     */
-    public boolean leavesNoMargin(Request request) {
-        long quota = settings.quotaBytes();
-        return quota > 0 && store.sizeBytes() + cost(request) >= quota - quota / 16;
-    }
-
-    /**
-     * Whether the data in use have reached this member's own quota. It differs between members, so it decides no
-     * outcome. Compacted data do not count: they are reclaimed in the background, also where nobody defragments.
-     */
-    public boolean isAtQuota() {
-        return settings.quotaBytes() > 0 && store.sizeInUseBytes() >= settings.quotaBytes();
+    public Quota quota() {
+        return new Quota(settings.quotaBytes(), store);
     }
 
     // Any thread: reads.

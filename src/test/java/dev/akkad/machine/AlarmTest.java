@@ -131,15 +131,15 @@ class AlarmTest {
     void theQuotaIsJudgedBySizeAndCost() {
         MachineKit small = new MachineKit(new MachineSettings(128, 10_000, 1));
         small.store.sizeBytes(10_000 - 256 - 2);
-        assertThat(small.machine.overQuota(put("a", "1"))).isTrue();
-        assertThat(small.machine.overQuota(put("a", ""))).isFalse();
-        assertThat(small.machine.overQuota(delete(key("a")))).isFalse();
+        assertThat(small.machine.quota().isExceededBy(put("a", "1"))).isTrue();
+        assertThat(small.machine.quota().isExceededBy(put("a", ""))).isFalse();
+        assertThat(small.machine.quota().isExceededBy(delete(key("a")))).isFalse();
         small.store.sizeBytes(20_000);
-        assertThat(small.machine.overQuota(new Request.Put(b("a"), b(""), 0, false, true, false)))
+        assertThat(small.machine.quota().isExceededBy(new Request.Put(b("a"), b(""), 0, false, true, false)))
                 .isTrue();
-        assertThat(small.machine.overQuota(get(key("a")))).isFalse();
+        assertThat(small.machine.quota().isExceededBy(get(key("a")))).isFalse();
         MachineKit unlimited = new MachineKit(new MachineSettings(128, 0, 1));
         unlimited.store.sizeBytes(Long.MAX_VALUE / 2);
-        assertThat(unlimited.machine.overQuota(put("a", "1"))).isFalse();
+        assertThat(unlimited.machine.quota().isExceededBy(put("a", "1"))).isFalse();
     }
 }

@@ -129,7 +129,9 @@ final class StoreMaintenance {
      * quota. Deletes raise no alarm: they are the way out.
      */
     void applied(Request request, Outcome outcome) {
-        if (outcome instanceof Outcome.Done && Machine.cost(request) > 0 && machine.isAtQuota()) {
+        if (outcome instanceof Outcome.Done
+                && Machine.cost(request) > 0
+                && machine.quota().isReached()) {
             parts.noSpace().run();
         }
     }

@@ -1,10 +1,10 @@
 package dev.akkad.server.config;
 
 import dev.akkad.api.limit.LimitRule;
-import dev.akkad.base.ByteCounts;
 import dev.akkad.base.Bytes;
 import dev.akkad.base.Checks;
 import dev.akkad.base.TextFiles;
+import dev.akkad.base.input.SizeSuffixes;
 import dev.akkad.base.input.Suggestions;
 import dev.akkad.server.flags.YamlText;
 import io.netty.util.NetUtil;
@@ -155,7 +155,7 @@ public final class LimitsFile {
         }
         boolean isSize = key.startsWith("bytes");
         String text = node.getValue().strip().replace("_", "");
-        String number = isSize ? ByteCounts.expanded(text) : text;
+        String number = isSize ? SizeSuffixes.expanded(text) : text;
         if (!NUMBER.matcher(number).matches()) {
             throw invalid(
                     node,

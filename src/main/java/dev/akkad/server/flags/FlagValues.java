@@ -1,9 +1,9 @@
 package dev.akkad.server.flags;
 
-import dev.akkad.base.ByteCounts;
 import dev.akkad.base.input.GoDuration;
 import dev.akkad.base.input.GoText;
 import dev.akkad.base.input.Secrets;
+import dev.akkad.base.input.SizeSuffixes;
 import dev.akkad.base.input.TypedPaths;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -43,7 +43,7 @@ public final class FlagValues {
         if ((flag.name().equals("feature-gates") || flag.name().equals("audit-skip-prefix")) && isSet(flag.name())) {
             return text(flag.name()) + "," + value;
         }
-        return flag.name().endsWith("-bytes") ? ByteCounts.expanded(value) : value;
+        return flag.name().endsWith("-bytes") ? SizeSuffixes.expanded(value) : value;
     }
 
     /** A comma-separated value, without blanks, empty items and duplicates. */

@@ -91,7 +91,7 @@ public final class Admission {
             return;
         }
         // A replica leaves the quota to the voters, which check it when they apply the write.
-        if (machine.overQuota(request) && !env.settings().isReplica(machine)) {
+        if (machine.quota().isExceededBy(request) && !env.settings().isReplica(machine)) {
             // As in etcd, the alarm is already listed when the client gets the error.
             alarms.raiseNoSpace(() -> refuse(reply, EtcdError.NO_SPACE));
             return;
@@ -135,7 +135,7 @@ public final class Admission {
         if (full != null) {
             return tenantRoom.refusal(full, growth);
         }
-        return machine.leavesNoMargin(request) ? EtcdError.NO_SPACE : null;
+        return machine.quota().leavesNoMargin(request) ? EtcdError.NO_SPACE : null;
     }
 
     /** A write that only needs room in the heap and on the disks. @param growth what it adds to each tenant */

@@ -95,6 +95,8 @@ final class StatusReport {
         if (machineState.spaceLow()) {
             return MemberStatus.Replica.DISK_FULL;
         }
-        return machine != null && machine.isAtQuota() ? MemberStatus.Replica.AT_QUOTA : MemberStatus.Replica.HAS_SPACE;
+        return machine != null && machine.quota().isReached()
+                ? MemberStatus.Replica.AT_QUOTA
+                : MemberStatus.Replica.HAS_SPACE;
     }
 }

@@ -2,6 +2,7 @@ package dev.akkad.tools.cli.command.auth;
 
 import com.google.protobuf.ByteString;
 import dev.akkad.base.ByteCounts;
+import dev.akkad.base.input.SizeSuffixes;
 import dev.akkad.machine.wire.pb.etcdserverpb.DeleteRangeRequest;
 import dev.akkad.machine.wire.pb.tenantpb.TenantAmounts;
 import dev.akkad.machine.wire.pb.tenantpb.TenantChange;
@@ -159,7 +160,7 @@ public final class TenantCommands {
         if (!session.flags().isGiven(flag) || text.equals("none")) {
             return text.isEmpty() ? otherwise : UNLIMITED;
         }
-        String number = ByteCounts.expanded(text);
+        String number = SizeSuffixes.expanded(text);
         if (!number.matches("\\d{1,18}")) {
             String example = flag.equals("bytes") ? "a size such as 400MiB" : "a number";
             throw Failure.arguments("--%s=%s (expected: %s, or none)".formatted(flag, text, example));
