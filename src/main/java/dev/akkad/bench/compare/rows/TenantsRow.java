@@ -46,6 +46,14 @@ public final class TenantsRow {
         }
         Cluster shared = variants.get(WITH_TENANTS);
         Members.addTenants(shared.endpoints().getFirst(), prefixes());
+        // The starts come first, because after a compaction only some members may have a cache of their index.
+        for (int round = 0; round < options.count("rounds", ROUNDS); round++) {
+            for (Map.Entry<String, Cluster> variant : variants.entrySet()) {
+                variant.getValue().restart();
+                add(Figure.cost(
+                        "start" + variant.getKey() + ", s", variant.getValue().readySeconds()));
+            }
+        }
         if (options.number("warmup-seconds") > 0) {
             for (Cluster cluster : variants.values()) {
                 putsPerSecond(cluster, options.number("warmup-seconds"));
@@ -58,13 +66,6 @@ public final class TenantsRow {
                 add(Figure.throughput("puts a second" + variant.getKey(), puts));
             }
             add(Figure.cost("listing all tenants, ms", listMillis(shared)));
-        }
-        for (int round = 0; round < options.count("rounds", ROUNDS); round++) {
-            for (Map.Entry<String, Cluster> variant : variants.entrySet()) {
-                variant.getValue().restart();
-                add(Figure.cost(
-                        "start" + variant.getKey() + ", s", variant.getValue().readySeconds()));
-            }
         }
     }
 
