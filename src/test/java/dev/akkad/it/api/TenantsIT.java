@@ -63,6 +63,9 @@ final class TenantsIT {
                             .ok())
                     .contains("exists already")
                     .doesNotContain("downgraded");
+            run(cluster, "tenant update events --keys 7").ok();
+            assertThat(run(cluster, "tenant add events --prefix /events/").ok()).contains("exists already");
+            assertRefused(run(cluster, "tenant add events --prefix /events/ --keys 8"), "the tenant exists");
             assertRefused(run(cluster, "tenant update events --bytes 4MiB"), "which has 3.0 MiB for tenants");
             IntStream.range(0, 3)
                     .forEach(_ -> run(cluster, "put /events/k " + VALUE).ok());

@@ -59,6 +59,7 @@ public final class Admission {
                 machineState::machine,
                 this::passBarrier,
                 env.settings().limits().queues(),
+                env.heap(),
                 env.clock());
         this.tenantChanges = new TenantChanges(env, member.peerState(), heapRoom);
         this.alarms = new Alarms(env.settings(), machineState, this::proposeUnchecked);
@@ -79,7 +80,7 @@ public final class Admission {
             return;
         }
         // Before the checks of the disk and the quota, because a tenant's excess must raise no alarm.
-        Map<String, Amounts> growth = growthOfTenants(machine, principal, request);
+        Map<String, Amounts> growth = machine.tenants().growth(request);
         EtcdError ofTenant = refusalOfTenant(machine, principal, request, growth);
         if (ofTenant != null) {
             refuse(reply, ofTenant);
@@ -114,22 +115,16 @@ public final class Admission {
         }
     }
 
-    /**
-     * A write that is denied here is also refused when it is applied, unless this member is behind its caller's token.
-     * It counts for no tenant, so that a stranger neither takes a tenant's share nor learns that it is full.
-     */
-    private static Map<String, Amounts> growthOfTenants(Machine machine, Principal principal, Request request) {
-        Map<String, Amounts> growth = machine.tenants().growth(request);
-        boolean isDenied = !growth.isEmpty()
-                && machine.refusal(principal, request) != null
-                && principal.authRevision() <= machine.accounts().revision();
-        return isDenied ? Map.of() : growth;
-    }
-
     private @Nullable EtcdError refusalOfTenant(
             Machine machine, Principal principal, Request request, Map<String, Amounts> growth) {
         if (growth.isEmpty()) {
             return tenantChanges.refusal(machine, principal, request);
+        }
+        // A stranger must neither take the tenant's share nor learn that it is full. Only the log can judge a token
+        // that is newer than this member's accounts.
+        EtcdError denial = machine.refusal(principal, request);
+        if (denial != null && principal.authRevision() <= machine.accounts().revision()) {
+            return denial;
         }
         String full = TenantRoom.exceeded(machine, growth);
         if (full != null) {

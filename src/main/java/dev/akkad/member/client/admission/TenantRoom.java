@@ -1,6 +1,8 @@
 package dev.akkad.member.client.admission;
 
 import dev.akkad.base.LogThrottle;
+import dev.akkad.base.heap.Budget;
+import dev.akkad.base.heap.HeapPool;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.auth.Amounts;
 import dev.akkad.machine.request.EtcdError;
@@ -90,6 +92,7 @@ public final class TenantRoom {
     private final Supplier<@Nullable Machine> machines;
     private final Barrier barrier;
     private final QueueLimits limits;
+    private final HeapPool heap;
     private final Clock clock;
     private final LogThrottle lines = LogThrottle.perMinute(6);
     private final Map<String, Refusal> refusals = new ConcurrentHashMap<>();
@@ -100,7 +103,8 @@ public final class TenantRoom {
     /** What writes may still add that have timed out. It counts as one write in flight until a barrier has passed. */
     private Map<String, Amounts> undecided = new HashMap<>();
 
-    TenantRoom(Supplier<@Nullable Machine> machines, Barrier barrier, QueueLimits limits, Clock clock) {
+    TenantRoom(Supplier<@Nullable Machine> machines, Barrier barrier, QueueLimits limits, HeapPool heap, Clock clock) {
+        this.heap = heap;
         this.machines = machines;
         this.barrier = barrier;
         this.limits = limits;
@@ -140,9 +144,7 @@ public final class TenantRoom {
         List<Runnable> next = new ArrayList<>(1);
         synchronized (this) {
             if (!undecided.isEmpty()) {
-                Map<String, Amounts> before = undecided;
-                undecided = new HashMap<>();
-                next.add(() -> barrier.pass(() -> settle(before, false), () -> settle(before, true)));
+                next.add(barrierForUndecided());
             }
             if (write.state == State.NEW && isBacklogFull(write)) {
                 next.add(() -> write.refuse.accept(EtcdError.TOO_MANY_REQUESTS));
@@ -165,8 +167,26 @@ public final class TenantRoom {
             }
             write.state = State.ENDED;
             advance(write.growth.keySet(), next);
+            if (undecidedHoldUpOthers()) {
+                next.add(barrierForUndecided());
+            }
         }
         next.forEach(Runnable::run);
+    }
+
+    private boolean undecidedHoldUpOthers() {
+        for (String tenant : undecided.keySet()) {
+            if (!gate(tenant).waiting.isEmpty()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private Runnable barrierForUndecided() {
+        Map<String, Amounts> before = undecided;
+        undecided = new HashMap<>();
+        return () -> barrier.pass(() -> settle(before, false), () -> settle(before, true));
     }
 
     private void settle(Map<String, Amounts> growth, boolean mayStillCommit) {
@@ -195,13 +215,17 @@ public final class TenantRoom {
     private boolean isBacklogFull(Write write) {
         for (String tenant : write.growth.keySet()) {
             Gate gate = gates.get(tenant);
-            if (gate != null
-                    && (gate.waiting.size() > limits.requests() / BACKLOG_SHARE
-                            || gate.waitingBytes > limits.proposalBytes() / BACKLOG_SHARE)) {
+            if (gate != null && !gate.waiting.isEmpty() && isFull(gate)) {
                 return true;
             }
         }
         return false;
+    }
+
+    private boolean isFull(Gate gate) {
+        long sharedBytes = Math.min(limits.proposalBytes(), heap.limitBytes(Budget.WRITES));
+        return gate.waiting.size() > limits.requests() / BACKLOG_SHARE
+                || gate.waitingBytes > sharedBytes / BACKLOG_SHARE;
     }
 
     /** A write takes its place at all its tenants at once, so that their queues agree on who is the oldest. */

@@ -2,6 +2,7 @@ package dev.akkad.member.client.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.base.heap.HeapPool;
 import dev.akkad.machine.MachineKit;
 import dev.akkad.machine.auth.Amounts;
 import dev.akkad.machine.request.AuthRequest;
@@ -32,7 +33,8 @@ final class TenantRoomTest {
 
     private final MachineKit kit = new MachineKit();
     private final List<TenantRoom> members = IntStream.range(0, 3)
-            .mapToObj(_ -> new TenantRoom(() -> kit.machine, this::sendBarrier, QUEUES, new SystemClock()))
+            .mapToObj(_ ->
+                    new TenantRoom(() -> kit.machine, this::sendBarrier, QUEUES, HeapPool.UNLIMITED, new SystemClock()))
             .toList();
     private final Queue<Call> log = new ArrayDeque<>();
     private final List<EtcdError> refusals = new ArrayList<>();
@@ -187,6 +189,17 @@ final class TenantRoomTest {
         create(0, "/a/3", KEYS);
         assertThat(log).hasSize(SHARE);
         assertThat(barriers).isEmpty();
+    }
+
+    @Test
+    void aWriteThatWaitsBehindOnesThatTimeOutNeedsNoLaterWrite() {
+        List<Call> calls = create(0, "/a/", SHARE + 1);
+        log.clear();
+
+        calls.subList(0, SHARE).forEach(call -> call.room.end(call.write, true));
+        barriers.forEach(barrier -> barrier.onApplied().run());
+
+        assertThat(log).containsExactly(calls.getLast());
     }
 
     @Test

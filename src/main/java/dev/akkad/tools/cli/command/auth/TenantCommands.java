@@ -30,11 +30,8 @@ public final class TenantCommands {
     private static final long UNLIMITED = Long.MAX_VALUE;
     private static final long UNCHANGED = -1;
 
-    private static final TenantAmounts NO_BYTES = TenantAmounts.newBuilder()
-            .setBytes(0)
-            .setKeys(UNCHANGED)
-            .setLeases(UNCHANGED)
-            .build();
+    private static final TenantAmounts NO_BYTES =
+            all(UNCHANGED).toBuilder().setBytes(0).build();
 
     private static final List<Flag> LIMITS = List.of(
             Flag.text("bytes", "", "limit on keys, values and their history, such as 400MiB, or none"),
@@ -87,7 +84,12 @@ public final class TenantCommands {
         if (prefix.isEmpty()) {
             throw Failure.arguments("tenant add command requires --prefix");
         }
-        TenantChange.Builder change = withLimits(session, UNLIMITED)
+        // A repetition keeps the limits that it does not name, so that it works after an update too.
+        TenantAmounts present = listOf(session, name).getTenantsList().stream()
+                .map(TenantList.Row::getLimits)
+                .findFirst()
+                .orElse(all(UNLIMITED));
+        TenantChange.Builder change = withLimits(session, present)
                 .setPrefix(prefix)
                 .setWantsUser(!session.flags().isSet("no-user"));
         TenantList before = change(session, change);
@@ -99,11 +101,11 @@ public final class TenantCommands {
         }
         if (tenant.getHasUser() && (isNew || !before.getTenants(0).getHasUser())) {
             session.println("""
-                    The user %s may read and write its keys. Give it a certificate or a password:
+                    The new user %s may read and write its keys. Give it a certificate or a password:
                       akkadutl issue DIRECTORY %<s
                       akkadctl user passwd %<s""".formatted(name));
         } else if (!tenant.getHasUser() && change.getWantsUser()) {
-            session.println("Authentication is off, so it has no user. Repeat this command once it is on.");
+            session.println("Authentication is off, so it has no user. Once it is on, add it again without limits.");
         }
         tenant.getWarningsList().forEach(session::println);
     }
@@ -113,7 +115,7 @@ public final class TenantCommands {
         if (Stream.of("bytes", "keys", "leases").noneMatch(session.flags()::isGiven)) {
             throw Failure.arguments("tenant update command requires --bytes, --keys or --leases");
         }
-        change(session, withLimits(session, UNCHANGED).setKind(TenantChange.Kind.UPDATE));
+        change(session, withLimits(session, all(UNCHANGED)).setKind(TenantChange.Kind.UPDATE));
         session.println("Tenant " + session.word(0) + " updated");
         find(session, session.word(0)).getWarningsList().forEach(session::println);
     }
@@ -146,13 +148,21 @@ public final class TenantCommands {
         return session.call(KvCalls.DELETE, request).getDeleted();
     }
 
-    private static TenantChange.Builder withLimits(Session session, long otherwise) throws Failure {
+    private static TenantChange.Builder withLimits(Session session, TenantAmounts otherwise) throws Failure {
         return TenantChange.newBuilder()
                 .setForce(session.flags().isSet("force"))
                 .setLimits(TenantAmounts.newBuilder()
-                        .setBytes(limit(session, "bytes", otherwise))
-                        .setKeys(limit(session, "keys", otherwise))
-                        .setLeases(limit(session, "leases", otherwise)));
+                        .setBytes(limit(session, "bytes", otherwise.getBytes()))
+                        .setKeys(limit(session, "keys", otherwise.getKeys()))
+                        .setLeases(limit(session, "leases", otherwise.getLeases())));
+    }
+
+    private static TenantAmounts all(long limit) {
+        return TenantAmounts.newBuilder()
+                .setBytes(limit)
+                .setKeys(limit)
+                .setLeases(limit)
+                .build();
     }
 
     private static long limit(Session session, String flag, long otherwise) throws Failure {
@@ -176,7 +186,9 @@ public final class TenantCommands {
             session.call(TenantCalls.CHANGE, change.setName(session.word(0)).build());
             return before;
         } catch (Failure e) {
-            throw e.text().contains("would exceed") ? e.withHint("akkadctl: " + before.getClaims()) : e;
+            throw e.text().contains("would exceed")
+                    ? e.withHint("akkadctl: nothing was changed. " + before.getClaims())
+                    : e;
         }
     }
 

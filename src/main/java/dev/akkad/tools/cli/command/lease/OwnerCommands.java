@@ -35,11 +35,11 @@ final class OwnerCommands {
         }
         List<List<String>> rows = response.getOwnersList().stream()
                 .map(owner -> List.of(
-                        owner.getName().isEmpty() ? "(unknown)" : Visible.line(owner.getName()),
+                        owner.getName().isEmpty() ? "(no owner)" : Visible.line(owner.getName()),
                         Long.toString(owner.getLeases())))
                 .toList();
         session.io().out().print(Table.text(List.of("owner", "leases"), rows));
-        session.println(response.getTotal() + " in all; to revoke those of one client, use lease revoke --owner NAME");
+        session.println(response.getTotal() + " in all; to revoke those of one owner, use lease revoke --owner NAME");
     }
 
     /** By id and not in one entry, because members may differ in which owners they know. */
