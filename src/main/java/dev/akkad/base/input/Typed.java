@@ -54,7 +54,7 @@ public final class Typed {
 
     /** Whether the original bytes were valid UTF-8. */
     public static boolean isText(String text) {
-        // All output passes through here, so this reads chars, which is three times as quick as code points.
+        // All output passes through here, so this reads chars, which is quicker than decoding code points.
         for (int i = 0; i < text.length(); i++) {
             if (isEscape(text.charAt(i)) && (i == 0 || !Character.isHighSurrogate(text.charAt(i - 1)))) {
                 return false;

@@ -86,7 +86,7 @@ function LeaseOwners() {
   const view = ({ total, owners }) => (total === 0
     ? html`<p class="empty">No leases.</p>`
     : html`<${Table} columns=${['Client', 'Leases']} numeric=${['Leases']}
-        rows=${owners.map(({ name, leases }) => ({ cells: [name ? visible(name) : 'unknown', number(leases)] }))} />
+        rows=${owners.map(({ name, leases }) => ({ cells: [name ? visible(name) : 'no owner', number(leases)] }))} />
       <p class="muted">${count(total, 'lease')} in all.</p>`);
   return html`<section class="wide" aria-labelledby="owners">
     <h2 id="owners">Owners of leases</h2>

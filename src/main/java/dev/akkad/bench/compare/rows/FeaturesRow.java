@@ -27,7 +27,7 @@ public final class FeaturesRow {
     public static void run(Trial trial) throws IOException, InterruptedException {
         for (Product server : trial.locations().servers()) {
             if (server.isAkkad()) {
-                // A user's first command would make it in the background, which would disturb the measurement.
+                // The first command would otherwise make the tools' archive in the background, during a measurement.
                 trial.tool(server.program(), "", List.of("--make-tools-archive"))
                         .finish();
             }
