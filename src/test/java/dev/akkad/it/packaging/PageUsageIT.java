@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.akkad.Group;
 import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
+import dev.akkad.it.cluster.LocalAkkadctl;
 import dev.akkad.it.cluster.TestCluster;
 import java.io.IOException;
 import java.util.stream.Stream;
@@ -27,10 +28,9 @@ final class PageUsageIT {
                             "put /pay/k " + "v".repeat(4500),
                             "put /pay/k " + "w".repeat(4500),
                             "lease grant 600")
-                    .forEach(line -> cluster.etcdctl()
-                            .akkadctl()
-                            .run(line.split(" ", -1))
-                            .ok());
+                    .forEach(
+                            line -> LocalAkkadctl.run(cluster.member(0).endpoint(), false, line + " --user=root:secret")
+                                    .ok());
             cluster.etcdctl()
                     .runWithInput("pw\n", "user", "passwd", "shop", "--interactive=false")
                     .ok();
