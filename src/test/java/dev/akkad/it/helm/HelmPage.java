@@ -28,7 +28,7 @@ enum HelmPage {
     UNINSTALL;
 
     static String text() throws IOException {
-        return Files.readString(Path.of("docs/deploy/helm.md")) + Files.readString(Path.of("docs/repair/helm.md"));
+        return Files.readString(Path.of("docs/deploy/helm.md"));
     }
 
     /** By their headings, in the form of these constants. */
