@@ -18,19 +18,8 @@ record ArchitecturePage(String codeMap, String text) {
     private static final Pattern PACKAGE_ROW = Pattern.compile("(?m)^\\| `([a-z0-9.]+)` \\| [^|]*\\|$");
     private static final Pattern CODE_NAME = Pattern.compile("`(?!java)(?:[a-z]+\\.)*([A-Z][a-z]\\w*(?:\\.\\w+)?)`");
     private static final String CODE_MAP = "code-map";
-    private static final List<String> PAGES = List.of(
-            "architecture",
-            CODE_MAP,
-            "actors",
-            "consensus",
-            "storage",
-            "watches",
-            "heap",
-            "network",
-            "lineage",
-            "backup-ownership",
-            "mixed-releases",
-            "libraries");
+    private static final List<String> PAGES =
+            List.of("architecture", CODE_MAP, "consensus", "storage", "operations", "libraries");
 
     static ArchitecturePage read() {
         return new ArchitecturePage(
