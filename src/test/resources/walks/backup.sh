@@ -1,4 +1,4 @@
-# The secure cluster that docs/operate/backup.md, undo.md and restore.md assume.
+# The secure cluster that the manual backs up and restores without akkadutl init.
 # Needs hosts.sh.
 # shellcheck shell=bash
 unset -f akkad akkadctl # these pages' commands run as written, and must work at the first attempt

@@ -1,4 +1,4 @@
-# The three members of etcd that docs/migrate/from-etcd.md assumes. Needs hosts.sh.
+# The three members of etcd that docs/operate/migrate.md assumes. Needs hosts.sh.
 # shellcheck shell=bash
 unset -f akkadctl # this page's commands must work at the first attempt
 export ETCDCTL_DIAL_TIMEOUT=60s ETCDCTL_COMMAND_TIMEOUT=60s

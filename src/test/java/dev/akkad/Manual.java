@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -37,6 +38,27 @@ public final class Manual {
 
     static String prose(Path page) {
         return CODE_BLOCK.matcher(read(page)).replaceAll("");
+    }
+
+    /**
+     * Returns a page, or one of its main sections.
+     *
+     * @param place is written as a link in the index would be
+     */
+    public static String at(String place) {
+        String[] parts = place.split("#", 2);
+        String page = read(Path.of("docs", parts[0]));
+        return parts.length == 1
+                ? page
+                : Stream.of(page.split("(?m)^## ", -1))
+                        .filter(section -> anchor(section.lines().findFirst().orElse("")).equals(parts[1]))
+                        .findFirst()
+                        .orElseThrow(() -> new IllegalArgumentException("the manual has no " + place));
+    }
+
+    /** Derives it from the heading as GitHub does. */
+    static String anchor(String heading) {
+        return heading.toLowerCase(Locale.ROOT).replaceAll("[^\\w -]", "").replace(' ', '-');
     }
 
     /** The first group of each match. */

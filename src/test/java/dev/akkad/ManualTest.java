@@ -33,10 +33,10 @@ final class ManualTest {
     }
 
     @Test
-    void theIndexListsEveryPage() {
-        Path index = Path.of("docs/README.md");
-
-        assertThat(Stream.concat(Stream.of(index), Manual.links(index).stream().map(index::resolveSibling)))
+    void theIndexesListEveryPage() {
+        assertThat(Stream.of(Path.of("docs/README.md"), Path.of("docs/internals/README.md"))
+                        .flatMap(index -> Stream.concat(
+                                Stream.of(index), Manual.links(index).stream().map(index::resolveSibling))))
                 .containsAll(Manual.files("docs", ".md"));
     }
 
@@ -104,12 +104,9 @@ final class ManualTest {
         return Files.exists(target) && (parts.length == 1 || anchors(target).contains(parts[1]));
     }
 
-    /** As GitHub derives them from the headings. */
     private static List<String> anchors(Path page) {
         return Manual.found(HEADING, Manual.prose(page)).stream()
-                .map(heading -> heading.toLowerCase(Locale.ROOT)
-                        .replaceAll("[^\\w -]", "")
-                        .replace(' ', '-'))
+                .map(Manual::anchor)
                 .toList();
     }
 }

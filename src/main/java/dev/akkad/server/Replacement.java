@@ -74,7 +74,7 @@ final class Replacement {
         return List.of(
                 "this member has lost its data; add it again as a new member with these commands and settings"
                         + " (if akkadctl status says that the other member waits, that one may lack writes:"
-                        + " see docs/repair/lost-majority.md instead):",
+                        + " see docs/repair/lost-data.md instead):",
                 akkadctl(after) + "member remove " + Long.toHexString(lost),
                 akkadctl(after) + memberAdd(added) + " --learner",
                 joinFlags(after),

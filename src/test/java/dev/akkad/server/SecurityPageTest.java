@@ -15,12 +15,12 @@ import org.junit.jupiter.api.Test;
 
 /** The security page names an existing test for each of etcd's advisories, and omits none that a test covers. */
 final class SecurityPageTest {
-    private static final String HEADING = "# Published vulnerabilities of etcd";
+    private static final String HEADING = "## Published vulnerabilities of etcd";
     private static final Pattern TEST_NAME = Pattern.compile("`(\\w+(?:Test|IT))`");
     private static final Pattern ADVISORY = Pattern.compile("CVE-[0-9]{4}-[0-9]+|GHSA(?:-[0-9a-z]{4}){3}");
 
     private static List<String> rows() throws IOException {
-        return Files.readAllLines(Path.of("docs/internals/etcd-vulnerabilities.md")).stream()
+        return Files.readAllLines(Path.of("docs/internals/testing.md")).stream()
                 .dropWhile(line -> !line.equals(HEADING))
                 .filter(line -> line.startsWith("| "))
                 .skip(1)

@@ -28,13 +28,7 @@ final class GuideIT {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "docs/reference/command-line.md",
-                "docs/operate/audit-and-limits.md",
-                "docs/operate/tenants.md",
-                "docs/deploy/store-of-kubernetes.md"
-            })
+    @ValueSource(strings = {"docs/reference/command-line.md", "docs/deploy/store-of-kubernetes.md"})
     @Group.Manual
     void theCommandsOfThePageWork(String page) throws IOException {
         GuideRun.run(page, Files.readAllLines(Program.CHECKOUT.resolve(page)), directory);

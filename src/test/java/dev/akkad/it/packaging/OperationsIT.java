@@ -14,7 +14,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -28,69 +27,24 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Group.Manual
 final class OperationsIT {
     private static final String WALKS = "src/test/resources/walks/";
-    private static final List<Path> MIGRATION =
-            pages("migrate/from-etcd", "migrate/without-downtime", "migrate/back-to-etcd");
     private static final Pattern ON_EVERY_HOST = Pattern.compile("(?ms)^# On every host.*?(?=^```$)");
-
-    /** These continue each other on a cluster of their own, with TLS and authentication. */
-    private static final List<Path> RECOVERY = pages("operate/backup", "repair/undo", "repair/restore");
-
-    /** These continue each other on one plain cluster. */
-    private static final List<Path> ROUTINE = pages(
-            "deploy/install",
-            "deploy/plain-cluster",
-            "deploy/own-authority",
-            "deploy/configure",
-            "deploy/sizing",
-            "deploy/checklist",
-            "operate/monitor",
-            "operate/upgrade",
-            "operate/members",
-            "operate/space",
-            "operate/heap",
-            "repair/histories",
-            "repair/corruption",
-            "repair/errors",
-            "repair/lost-majority");
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
 
     @Test
-    void theCommandsOfThePagesWork() throws IOException {
-        walk(ROUTINE + ", joined", "<!-- run: . ./hosts.sh -->\n" + joined(ROUTINE));
-    }
-
-    @Test
-    void everyOperatorsPageWithCommandsIsWalked() {
-        List<Path> elsewhere = pages(
-                "deploy/helm",
-                "repair/helm",
-                "deploy/patroni",
-                "deploy/store-of-kubernetes",
-                "operate/audit-and-limits",
-                "operate/tenants");
-
-        assertThat(Stream.of("deploy", "migrate", "operate", "repair")
-                        .flatMap(group -> Manual.files("docs/" + group, ".md").stream())
-                        .filter(page -> Manual.read(page).contains("```sh\n")))
-                .isSubsetOf(Stream.of(ROUTINE, RECOVERY, MIGRATION, ProductionIT.PAGES, elsewhere)
-                        .flatMap(List::stream)
-                        .toList());
-    }
-
-    private static List<Path> pages(String... names) {
-        return Stream.of(names).map(name -> Path.of("docs", name + ".md")).toList();
+    void aClusterIsSetUpAndRepairedByHand() throws IOException {
+        walk(Walk.BY_HAND, "<!-- run: . ./hosts.sh -->\n");
     }
 
     @Test
     void aSecureClusterIsBackedUpAndRestored() throws IOException {
-        walk("backup.sh and " + RECOVERY + ", joined", setUp("backup.sh") + joined(RECOVERY));
+        walk(Walk.RESTORE, setUp("backup.sh"));
     }
 
     @Test
     void aClusterMovesInFromEtcdAndBack() throws IOException {
-        walk("migration.sh and " + MIGRATION + ", joined", setUp("migration.sh") + joined(MIGRATION));
+        walk(Walk.MIGRATION, setUp("migration.sh"));
     }
 
     @ParameterizedTest
@@ -101,20 +55,16 @@ final class OperationsIT {
         GuideRun.run(file, Files.readAllLines(Program.CHECKOUT.resolve(file)), directory);
     }
 
-    private void walk(String title, String text) throws IOException {
+    private void walk(Walk walk, String setUp) throws IOException {
         List<String> lines =
-                onEveryHost(text).lines().map(OperationsIT::onLoopback).toList();
+                onEveryHost(setUp + walk.text()).lines().map(OperationsIT::onLoopback).toList();
         assertThat(Guide.parse(lines))
                 .as("commands, none of which may leave this machine")
                 .isNotEmpty()
                 .noneMatch(step -> step.script().contains("10.0.0."));
         Files.copy(Program.CHECKOUT.resolve(WALKS + "hosts.sh"), directory.resolve("hosts.sh"));
 
-        GuideRun.run(title, lines, directory);
-    }
-
-    private static String joined(List<Path> pages) {
-        return pages.stream().map(Manual::read).collect(Collectors.joining());
+        GuideRun.run("the walk " + walk, lines, directory);
     }
 
     /** The script as a block of the page, so that its addresses are replaced too. */

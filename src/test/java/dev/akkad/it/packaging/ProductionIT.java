@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.akkad.Group;
 import dev.akkad.Judges;
-import dev.akkad.Manual;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Shell;
@@ -18,6 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Runs the manual from {@code akkadutl init} through a year to a recovery, with the package, hosts in namespaces, and
@@ -27,13 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
 @SharesTheMachine
 @Group.Production
 final class ProductionIT {
-    static final List<Path> PAGES = List.of(
-            Path.of("docs/deploy/production.md"),
-            Path.of("docs/operate/maintain.md"),
-            Path.of("docs/operate/rehearse-a-restore.md"),
-            Path.of("docs/repair/stolen-keys.md"),
-            Path.of("docs/repair/recover.md"));
-
     private static final List<String> ISOLATED =
             List.of("unshare", "--net", "--mount", "--pid", "--mount-proc", "--kill-child");
     private static final Duration LIMIT = Duration.ofMinutes(6);
@@ -41,11 +35,11 @@ final class ProductionIT {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
 
-    @Test
-    void aClusterIsPreparedMaintainedRobbedLostAndRecovered() {
+    @ParameterizedTest
+    @EnumSource(names = {"DAY", "YEAR"})
+    void theCommandsOfTheManualWork(Walk walk) {
         try (BashSession session = enterTheSite()) {
-            PAGES.forEach(
-                    page -> Guide.parse(Manual.read(page).lines().toList()).forEach(step -> run(session, step)));
+            walk.steps().forEach(step -> run(session, step));
         }
     }
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Everything at once, as a site runs it. {@code docs/internals/long-run.md} explains the properties. */
+/** Everything at once, as a site runs it. {@code docs/internals/testing.md} explains the properties. */
 @Timeout(value = 2, unit = TimeUnit.DAYS)
 final class LongRunIT {
     private static final long SEED = Long.getLong("akkad.site.seed", 1);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.akkad.it.site.Connection.Failed;
 import java.util.Random;
 
-/** The second year's operations, by {@code docs/operate/maintain.md} and {@code docs/repair/stolen-keys.md}. */
+/** The second year's operations, by the pages that {@code Walk.YEAR} lists. */
 final class Maintenance {
     private final Site site;
     private final Operator operator;

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The table of docs/internals/lineage.md. */
+/** The table of docs/internals/consensus.md. */
 final class PositionTest {
     private static final long CLUSTER = 0xC1;
     private static final Lineage FOUNDED = Lineage.FOUNDED.named(0xA, 1000);

@@ -64,8 +64,8 @@ final class FlagsReferenceTest {
         return flags.filter(flag -> flag.support() == support)
                 .map(flag -> List.of(
                         code("--" + flag.name()),
-                        // Images name their release with ETCD_VERSION, so a member ignores it.
-                        flag.name().equals("version") ? "" : code(Flag.variable(flag.name())),
+                        // Images name their release with ETCD_VERSION, so a member ignores it. It refuses ETCD_LAB.
+                        List.of("version", "lab").contains(flag.name()) ? "" : code(Flag.variable(flag.name())),
                         code(flag.fallback()),
                         flag.usage().isEmpty() ? "A flag of older releases of etcd." : prose(flag.usage())));
     }

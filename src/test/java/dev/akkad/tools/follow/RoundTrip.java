@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The steps of docs/migrate, from three etcd members to three of akkad and back to etcd's old ports. Peers, fronts
+ * The steps of docs/operate/migrate.md, from three etcd members to three of akkad and back to etcd's old ports. Peers, fronts
  * and commands use TLS; each {@link Subject} has a URL without.
  */
 public final class RoundTrip {

@@ -16,7 +16,7 @@ record GuardRules(ClusterView seen) {
                         Guard.PEER_URLS.bit(),
                         "Anybody who reaches the peer port of %s can act as a member.",
                         "%s has TLS settings for that port, but also listens without TLS.",
-                        "Finish turning TLS on, as docs/deploy/tls.md says, or remove those settings."),
+                        "Finish turning TLS on, as docs/deploy/security.md says, or remove those settings."),
                 finding(
                         Kind.TLS_NOT_RELOADED,
                         Guard.CLIENT_TLS.bit() | Guard.PEER_TLS.bit(),

@@ -9,7 +9,7 @@ record ObstacleText(String symptom, String remedy) {
     private static final String PASSES = "This passes by itself. If it lasts, read the logs of both members.";
     private static final String REDIAL_PASSES = "This passes within 150 seconds. Stop neither member until then.";
     private static final String OLD_DISKS = "If this lasts, %s or both members run on old copies of their disks."
-            + " Start them on their current data. If those are gone, see docs/repair/lost-majority.md.";
+            + " Start them on their current data. If those are gone, see docs/repair/lost-data.md.";
     private static final String NEW_LOCATION =
             "Name a new, empty location in --witness-file on both members, and restart them.";
 
@@ -52,7 +52,7 @@ record ObstacleText(String symptom, String remedy) {
             case OTHER_HISTORY ->
                 new ObstacleText(
                         "The peer of %s has another history, or has removed it.",
-                        "Decide which member has the right data: see docs/repair/histories.md.");
+                        "Decide which member has the right data: see docs/repair/lost-data.md.");
             case CLAIM_OPEN ->
                 new ObstacleText(
                         "%s has sent a claim to the witness, and has not taken over yet.",

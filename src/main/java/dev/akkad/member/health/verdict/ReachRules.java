@@ -16,7 +16,7 @@ final class ReachRules {
     private static final long TOGETHER_MILLIS = 1200;
 
     private static final Advice LOST_FOR_GOOD =
-            Advice.of("Only if their disks are lost for good, follow docs/repair/lost-majority.md.");
+            Advice.of("Only if their disks are lost for good, follow docs/repair/lost-data.md.");
 
     private final ClusterView seen;
     private final String self;

@@ -1,6 +1,6 @@
 /**
  * The rules that decide who belongs to this cluster. Each leads from named facts to a decision, and its caller acts.
- * docs/internals/lineage.md has their diagrams.
+ * docs/internals/consensus.md explains them.
  *
  * <ul>
  *   <li>{@link dev.akkad.member.membership.belonging.PeerRules}: whose messages a member takes.

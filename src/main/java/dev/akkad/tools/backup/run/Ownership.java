@@ -17,7 +17,7 @@ import java.util.function.Function;
 
 /**
  * The rules for who owns a backup's target, as pure functions of what one attempt has found. {@link Succession} acts on
- * them, and docs/internals/backup-ownership.md has a diagram.
+ * them, and docs/internals/operations.md has a diagram.
  *
  * <p>A stranger, which does not descend from the backup, is refused. A cluster that was restored from the backup takes
  * the target over once the owner's backup has stopped. So a clone, which is restored while production runs on, writes

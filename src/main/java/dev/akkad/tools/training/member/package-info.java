@@ -1,6 +1,6 @@
 /**
  * Shortens a member's start. {@link dev.akkad.tools.training.member.TrainingRun} exercises a cluster while the JVM
- * records its class-data archive. docs/internals/jvm-tuning.md describes all such mechanisms.
+ * records its class-data archive. docs/internals/building.md describes all such mechanisms.
  */
 @NullMarked
 package dev.akkad.tools.training.member;

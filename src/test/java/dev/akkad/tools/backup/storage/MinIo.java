@@ -131,7 +131,7 @@ public final class MinIo implements AutoCloseable {
 
     /** For a user who has only the rights that the manual gives a witness. */
     public Path witnessFile() throws IOException {
-        String section = Files.readString(Path.of("docs/reference/s3.md")).split("## A witness", -1)[1];
+        String section = Files.readString(Path.of("docs/reference/backup.md")).split("## A witness", -1)[1];
         addUser("witness", section.split("```json", -1)[1].split("```", -1)[0].replace("BUCKET", BUCKET));
         Files.writeString(
                 directory.resolve("keys"), "[default]\naws_access_key_id=witness\naws_secret_access_key=" + SECRET);

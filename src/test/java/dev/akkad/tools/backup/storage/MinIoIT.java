@@ -61,7 +61,7 @@ final class MinIoIT {
     @Test
     void theManualsPoliciesSufficeAndEachMissingRightIsNamed() throws IOException {
         List<String> policies = Pattern.compile("(?s)```json\n(.*?)```")
-                .matcher(Files.readString(Path.of("docs/reference/s3.md")))
+                .matcher(Files.readString(Path.of("docs/reference/backup.md")))
                 .results()
                 .map(block -> block.group(1).replace("BUCKET", MinIo.BUCKET))
                 .toList();

@@ -213,10 +213,10 @@ public final class StatusCommand {
     private static Optional<String> adviceOnForeign(VerdictResponse answer, VerdictResponse verdict) {
         if (isOfOtherCluster(answer, verdict)) {
             return Optional.of("Check the endpoints. After a recovery, either side may have the data from before it:"
-                    + " see docs/repair/recover.md.");
+                    + " see docs/repair/lost-data.md.");
         }
         return isOfOtherHistory(answer, verdict)
-                ? Optional.of("Either history may have the right data: see docs/repair/histories.md.")
+                ? Optional.of("Either history may have the right data: see docs/repair/lost-data.md.")
                 : Optional.empty();
     }
 

@@ -300,8 +300,8 @@ final class StatusIT {
             at(first.started().endpoints() + "," + second.started().endpoints());
 
             assertThat(awaitStatus(WARNING, "belongs to another history"))
-                    .contains("docs/repair/histories.md")
-                    .doesNotContain("recover.md");
+                    .contains("docs/repair/lost-data.md")
+                    .doesNotContain("After a recovery");
         }
     }
 
