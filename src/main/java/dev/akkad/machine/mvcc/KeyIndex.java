@@ -98,6 +98,15 @@ final class KeyIndex {
                 (leaf, from, to) -> (skipsUnchanged && !leaf.hasChanged()) || leaf.visitKeys(from, to, seen, each));
     }
 
+    /** See {@link KeyLeaf#countSizes}. */
+    void countSizes(KeyRange range, SizeCounter singles, Consumer<KeyHistory> others) {
+        KeyTree seen = tree();
+        seen.visitLeaves(range.key(), end(range), (leaf, from, to) -> {
+            leaf.countSizes(from, to, seen, singles, others);
+            return true;
+        });
+    }
+
     /** The next few deleted keys, of one leaf; empty if there are no more. Writer thread only. */
     List<Bytes> deletedFrom(Bytes first) {
         List<Bytes> keys = new ArrayList<>();

@@ -3,6 +3,7 @@ package dev.akkad.machine.mvcc;
 import dev.akkad.base.Bytes;
 import dev.akkad.base.Checks;
 import java.lang.invoke.VarHandle;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -251,6 +252,21 @@ final class KeyLeaf implements KeyTree.Node {
             }
         }
         return true;
+    }
+
+    /** Counts the keys that are one put of a known size, and visits the others. Writer thread only. */
+    void countSizes(
+            @Nullable Bytes from, @Nullable Bytes to, KeyTree tree, SizeCounter singles, Consumer<KeyHistory> others) {
+        int begin = from == null ? 0 : ceiling(from);
+        int end = to == null ? count : ceiling(to);
+        KeyPiece piece = new KeyPiece();
+        for (PackedKeys.Cursor at = cursor(); at.nextInto(piece) && at.index() < end; ) {
+            if (at.index() >= begin && !at.isChanged() && piece.size > 0) {
+                singles.count(piece.keyLength, piece.size, true);
+            } else if (at.index() >= begin) {
+                others.accept(Objects.requireNonNull(history(at, piece.copyOfKey(), tree)));
+            }
+        }
     }
 
     /** Visits the keys that are more or less than one put, and makes no object for the others. */

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -258,8 +259,12 @@ public final class Keyspace {
      * @param mayOmitSingles whether keys that were put only once may be left out
      */
     public void visitSizes(KeyRange range, long oldest, boolean mayOmitSingles, SizeVisitor visitor) {
+        index.visitHistories(range, mayOmitSingles, sizesOfPuts(oldest, visitor));
+    }
+
+    private Consumer<KeyHistory> sizesOfPuts(long oldest, SizeVisitor visitor) {
         long newest = revision();
-        index.visitHistories(range, mayOmitSingles, history -> {
+        return history -> {
             int single = history.sizeOfSinglePut();
             history.visitPuts(oldest, newest, (put, isLive) -> {
                 int bytes = single > 0 ? single : store.recordBytes(put.revision());
@@ -267,7 +272,7 @@ public final class Keyspace {
                     visitor.visit(put, bytes, isLive);
                 }
             });
-        });
+        };
     }
 
     /** The index keeps the size of a record exactly up to 8 KiB, and rounds it down by at most 0.03 % above that. */
@@ -296,6 +301,14 @@ public final class Keyspace {
     }
 
     // Writer thread only.
+
+    /** Counts all stored puts of an interval. */
+    public void countSizes(KeyRange range, SizeCounter counter) {
+        index.countSizes(
+                range,
+                counter,
+                sizesOfPuts(0, (put, bytes, isLive) -> counter.count(put.key().length(), bytes, isLive)));
+    }
 
     /** Sets the one listener. */
     public void listen(SizeListener listener) {

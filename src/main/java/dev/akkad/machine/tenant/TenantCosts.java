@@ -1,6 +1,5 @@
 package dev.akkad.machine.tenant;
 
-import dev.akkad.base.Bytes;
 import dev.akkad.machine.auth.Amounts;
 import dev.akkad.machine.auth.Tenant;
 import dev.akkad.machine.heap.HeapAccount;
@@ -21,15 +20,15 @@ public final class TenantCosts {
     private TenantCosts() {}
 
     /** Returns what a stored put counts; a size of 0 stands for no put. */
-    public static long ofPut(Bytes key, int recordBytes) {
-        long heapBytes = heapBytes(key);
+    public static long ofPut(int keyBytes, int recordBytes) {
+        long heapBytes = heapBytes(keyBytes);
         return recordBytes == 0
                 ? 0
                 : Math.max(Keyspace.asKept(recordBytes) + heapBytes, BYTES_PER_HEAP_BYTE * heapBytes);
     }
 
-    private static long heapBytes(Bytes key) {
-        return (long) PUT_HEAP_BYTES + key.length();
+    private static long heapBytes(int keyBytes) {
+        return (long) PUT_HEAP_BYTES + keyBytes;
     }
 
     public static long claimedStoreBytes(List<Tenant> tenants) {
@@ -45,7 +44,7 @@ public final class TenantCosts {
     private static long claimedHeapBytes(Tenant tenant) {
         Amounts limits = tenant.limits();
         long keyBytes = limits.bytes() == Amounts.UNLIMITED
-                ? orZero(limits.keys()) * heapBytes(tenant.prefix())
+                ? orZero(limits.keys()) * heapBytes(tenant.prefix().length())
                 : limits.bytes() / BYTES_PER_HEAP_BYTE;
         return keyBytes + orZero(limits.leases()) * HeapAccount.OWNED_LEASE_BYTES;
     }

@@ -14,8 +14,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
-import java.util.Objects;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
@@ -33,28 +32,30 @@ public final class TenantTallies implements SizeListener {
 
     private static final Amounts ONE_LEASE = new Amounts(0, 0, 1);
 
-    private record Sum(long keys, long liveBytes, long historyBytes) {}
-
+    /** Only the applying thread writes it. */
     private static final class Tally {
         private volatile Tenant tenant;
-        private volatile Sum sum;
+        private volatile long keys;
+        private volatile long bytes;
+        private volatile long historyBytes;
 
-        Tally(Tenant tenant, Sum sum) {
+        Tally(Tenant tenant) {
             this.tenant = tenant;
-            this.sum = sum;
         }
 
-        void add(long keys, long liveBytes, long historyBytes) {
-            Sum before = sum;
-            sum = new Sum(before.keys + keys, before.liveBytes + liveBytes, before.historyBytes + historyBytes);
+        @SuppressWarnings("NonAtomicVolatileUpdate") // There is one writer.
+        void add(long moreKeys, long moreBytes, long moreHistoryBytes) {
+            keys += moreKeys;
+            bytes += moreBytes;
+            historyBytes += moreHistoryBytes;
         }
     }
 
     private final Keyspace keyspace;
     private final Leases leases;
 
-    // Both maps are replaced, and never changed.
-    private volatile NavigableMap<Bytes, Tally> byPrefix = new TreeMap<>();
+    // Both are replaced, and never changed.
+    private volatile PrefixTable<Tally> byPrefix = new PrefixTable<>(new TreeMap<>());
     private volatile Map<String, Tally> byName = Map.of();
 
     private @Nullable Accounts followed;
@@ -72,53 +73,50 @@ public final class TenantTallies implements SizeListener {
             return;
         }
         followed = accounts;
-        NavigableMap<Bytes, Tally> prefixes = new TreeMap<>();
+        SortedMap<Bytes, Tally> prefixes = new TreeMap<>();
         Map<String, Tally> names = new LinkedHashMap<>();
         for (Tenant tenant : accounts.tenants()) {
-            Tally tally = Objects.requireNonNullElseGet(byPrefix.get(tenant.prefix()), () -> counted(tenant));
+            Tally known = byPrefix.find(tenant.prefix());
+            Tally tally = known != null && known.tenant.prefix().equals(tenant.prefix()) ? known : counted(tenant);
             tally.tenant = tenant;
             prefixes.put(tenant.prefix(), tally);
             names.put(tenant.name(), tally);
         }
         byName = names;
-        byPrefix = prefixes;
+        byPrefix = new PrefixTable<>(prefixes);
         keyspace.listen(names.isEmpty() ? SizeListener.NONE : this);
     }
 
     private Tally counted(Tenant tenant) {
         long[] sums = new long[3];
-        keyspace.visitSizes(KeyRange.prefixed(tenant.prefix()), 0, false, (put, bytes, isLive) -> {
+        keyspace.countSizes(KeyRange.prefixed(tenant.prefix()), (keyBytes, recordBytes, isLive) -> {
             sums[0] += isLive ? 1 : 0;
-            sums[isLive ? 1 : 2] += TenantCosts.ofPut(put.key(), bytes);
+            sums[isLive ? 1 : 2] += TenantCosts.ofPut(keyBytes, recordBytes);
         });
-        return new Tally(tenant, new Sum(sums[0], sums[1], sums[2]));
+        Tally tally = new Tally(tenant);
+        tally.add(sums[0], sums[1] + sums[2], sums[2]);
+        return tally;
     }
 
     @Override
     public void onChanged(Bytes key, int beforeBytes, int afterBytes) {
-        Tally tally = tallyOf(key);
+        Tally tally = byPrefix.find(key);
         if (tally != null) {
-            long replaced = TenantCosts.ofPut(key, beforeBytes);
             long keys = (long) Integer.signum(afterBytes) - Integer.signum(beforeBytes);
-            tally.add(keys, TenantCosts.ofPut(key, afterBytes) - replaced, replaced);
+            tally.add(keys, TenantCosts.ofPut(key.length(), afterBytes), TenantCosts.ofPut(key.length(), beforeBytes));
         }
     }
 
     @Override
     public void onRemoved(Bytes key, IntSupplier bytes) {
-        Tally tally = tallyOf(key);
+        Tally tally = byPrefix.find(key);
         if (tally != null) {
-            tally.add(0, 0, -TenantCosts.ofPut(key, bytes.getAsInt()));
+            long freed = TenantCosts.ofPut(key.length(), bytes.getAsInt());
+            tally.add(0, -freed, -freed);
         }
     }
 
     // Any thread.
-
-    /** Prefixes do not overlap, so only the last one that is not above the key can be its own. */
-    private @Nullable Tally tallyOf(Bytes key) {
-        Map.Entry<Bytes, Tally> floor = byPrefix.floorEntry(key);
-        return floor != null && key.startsWith(floor.getKey()) ? floor.getValue() : null;
-    }
 
     /** Lists them by name. */
     public List<TenantUsage> all() {
@@ -132,10 +130,9 @@ public final class TenantTallies implements SizeListener {
 
     private TenantUsage usage(Tally tally) {
         Tenant tenant = tally.tenant;
-        Sum sum = tally.sum;
         long held = tenant.countsLeases() ? leases.heldBy(tenant.name()) : 0;
-        Amounts used = new Amounts(sum.liveBytes + sum.historyBytes, sum.keys, held);
-        return new TenantUsage(tenant, used, sum.historyBytes, Amounts.ZERO);
+        Amounts used = new Amounts(tally.bytes, tally.keys, held);
+        return new TenantUsage(tenant, used, Math.min(tally.historyBytes, used.bytes()), Amounts.ZERO);
     }
 
     /** What a client's request may add at most, by the name of each tenant. A standby's replay adds to none. */
@@ -180,18 +177,18 @@ public final class TenantTallies implements SizeListener {
     }
 
     private Map<String, Amounts> growth(Request.Put put) {
-        Tally tally = tallyOf(put.key());
+        Tally tally = byPrefix.find(put.key());
         if (tally == null) {
             return Map.of();
         }
         Tenant tenant = tally.tenant;
-        boolean needsKey = put.ignoreValue() || tenant.limits().keys() - tally.sum.keys < AMPLE_KEYS;
+        boolean needsKey = put.ignoreValue() || tenant.limits().keys() - tally.keys < AMPLE_KEYS;
         KeyVersion live = needsKey ? keyspace.find(put.key(), keyspace.revision()) : null;
         int valueBytes = put.ignoreValue() && live != null
                 ? keyspace.storedLength(live)
                 : put.value().length();
-        long bytes =
-                TenantCosts.ofPut(put.key(), RECORD_OVERHEAD_BYTES + put.key().length() + valueBytes);
+        int keyBytes = put.key().length();
+        long bytes = TenantCosts.ofPut(keyBytes, RECORD_OVERHEAD_BYTES + keyBytes + valueBytes);
         return Map.of(tenant.name(), new Amounts(bytes, live == null ? 1 : 0, 0));
     }
 }

@@ -31,8 +31,8 @@ public final class Recount {
             if (head.tombstone()) {
                 live.remove(key);
             } else if (key.startsWith(tenant.prefix())) {
-                live.put(key, TenantCosts.ofPut(key, head.length()));
-                bytes[0] += TenantCosts.ofPut(key, head.length());
+                live.put(key, TenantCosts.ofPut(key.length(), head.length()));
+                bytes[0] += TenantCosts.ofPut(key.length(), head.length());
             }
             return true;
         });
