@@ -130,7 +130,7 @@ public final class Admission {
         if (full != null) {
             return tenantRoom.refusal(full, growth);
         }
-        return machine.quota().leavesNoMargin(request) ? EtcdError.NO_SPACE : null;
+        return machine.quota().leavesNoMargin(request) ? tenantRoom.refusalAtQuota(growth.keySet()) : null;
     }
 
     /** A write that only needs room in the heap and on the disks. @param growth what it adds to each tenant */

@@ -99,6 +99,7 @@ public final class TenantRoom {
 
     // Guarded by this.
     private final Map<String, Gate> gates = new HashMap<>();
+    private int waitingWrites;
 
     /** What writes may still add that have timed out. It counts as one write in flight until a barrier has passed. */
     private Map<String, Amounts> undecided = new HashMap<>();
@@ -133,6 +134,15 @@ public final class TenantRoom {
         return EtcdError.NO_SPACE;
     }
 
+    EtcdError refusalAtQuota(Set<String> tenants) {
+        if (lines.admits(clock.monotonicMillis())) {
+            LOG.warn(
+                    "refused a write of the tenants {}, because the store is in the last sixteenth of its quota",
+                    tenants);
+        }
+        return EtcdError.NO_SPACE;
+    }
+
     public TenantUsage withLastRefusal(TenantUsage usage) {
         Refusal last = refusals.get(usage.tenant().name());
         boolean isRecent = last != null && clock.monotonicMillis() - last.atMillis() <= REFUSAL_KEPT_MILLIS;
@@ -146,11 +156,13 @@ public final class TenantRoom {
             if (!undecided.isEmpty()) {
                 next.add(barrierForUndecided());
             }
-            if (write.state == State.NEW && isBacklogFull(write)) {
+            Runnable step = write.state == State.NEW ? decide(write) : null;
+            if (step != null) {
+                next.add(step);
+            } else if (write.state == State.NEW && isBacklogFull(write)) {
                 next.add(() -> write.refuse.accept(EtcdError.TOO_MANY_REQUESTS));
             } else if (write.state == State.NEW) {
                 queue(write);
-                advance(write.growth.keySet(), next);
             }
         }
         next.forEach(Runnable::run);
@@ -166,7 +178,7 @@ public final class TenantRoom {
                 land(write.growth, mayStillCommit);
             }
             write.state = State.ENDED;
-            advance(write.growth.keySet(), next);
+            advance(write.growth, next);
             if (undecidedHoldUpOthers()) {
                 next.add(barrierForUndecided());
             }
@@ -193,7 +205,7 @@ public final class TenantRoom {
         List<Runnable> next = new ArrayList<>(0);
         synchronized (this) {
             land(growth, mayStillCommit);
-            advance(growth.keySet(), next);
+            advance(growth, next);
         }
         next.forEach(Runnable::run);
     }
@@ -209,6 +221,7 @@ public final class TenantRoom {
             } else {
                 gate.inFlight = gate.inFlight.plus(amounts.times(-1));
             }
+            closeIfIdle(tenant, gate);
         });
     }
 
@@ -231,6 +244,7 @@ public final class TenantRoom {
     /** A write takes its place at all its tenants at once, so that their queues agree on who is the oldest. */
     private void queue(Write write) {
         write.state = State.WAITING;
+        waitingWrites++;
         for (String tenant : write.growth.keySet()) {
             Gate gate = gate(tenant);
             gate.waiting.add(write);
@@ -239,10 +253,12 @@ public final class TenantRoom {
     }
 
     private void unqueue(Write write) {
+        waitingWrites--;
         for (String tenant : write.growth.keySet()) {
             Gate gate = gate(tenant);
             gate.waiting.remove(write);
             gate.waitingBytes -= write.entryBytes;
+            closeIfIdle(tenant, gate);
         }
     }
 
@@ -250,12 +266,21 @@ public final class TenantRoom {
         return gates.computeIfAbsent(tenant, _ -> new Gate());
     }
 
+    private void closeIfIdle(String tenant, Gate gate) {
+        if (gate.writes == 0 && gate.waiting.isEmpty()) {
+            gates.remove(tenant);
+        }
+    }
+
     /** Decides the writes whose turn has come. It adds to {@code next} what to do once the lock is released. */
-    private void advance(Set<String> tenants, List<Runnable> next) {
-        Queue<String> moved = new ArrayDeque<>(tenants);
+    private void advance(Map<String, Amounts> changed, List<Runnable> next) {
+        if (waitingWrites == 0) {
+            return;
+        }
+        Queue<String> moved = new ArrayDeque<>(changed.keySet());
         for (String tenant = moved.poll(); tenant != null; tenant = moved.poll()) {
-            Gate gate = gate(tenant);
-            if (!gate.waiting.isEmpty()) {
+            Gate gate = gates.get(tenant);
+            if (gate != null && !gate.waiting.isEmpty()) {
                 Write first = gate.waiting.getFirst();
                 Set<String> queues = first.growth.keySet();
                 Runnable step = decide(first);
@@ -263,29 +288,29 @@ public final class TenantRoom {
                     next.add(step);
                     moved.addAll(queues);
                 }
-            } else if (gate.writes == 0) {
-                gates.remove(tenant);
             }
         }
     }
 
-    /** Returns null if the write goes on waiting. */
+    /** Returns null if the write must wait. */
     private @Nullable Runnable decide(Write write) {
         Machine machine = machines.get();
         if (machine != null && !hasItsTurn(machine, write)) {
             return null;
         }
-        unqueue(write);
+        if (write.state == State.WAITING) {
+            unqueue(write);
+        }
         write.state = State.ENDED;
         if (machine == null) {
             return () -> write.refuse.accept(EtcdError.TIMEOUT); // A snapshot is replacing it.
         }
         if (TenantTallies.keepsValue(write.request) || exceeded(machine, write.growth) != null) {
             write.growth = machine.tenants().growth(write.request); // The estimate is from before it waited.
-        }
-        String full = exceeded(machine, write.growth);
-        if (full != null) {
-            return () -> write.refuse.accept(refusal(full, write.growth));
+            String full = exceeded(machine, write.growth);
+            if (full != null) {
+                return () -> write.refuse.accept(refusal(full, write.growth));
+            }
         }
         write.state = State.IN_FLIGHT;
         write.growth.forEach((tenant, amounts) -> {
@@ -299,10 +324,14 @@ public final class TenantRoom {
     /** A put that keeps a value waits for all earlier writes, because they decide how large that value is. */
     private boolean hasItsTurn(Machine machine, Write write) {
         for (Map.Entry<String, Amounts> part : write.growth.entrySet()) {
-            Gate gate = gate(part.getKey());
+            Gate gate = gates.get(part.getKey());
+            if (gate == null) {
+                continue;
+            }
+            boolean isFirst = gate.waiting.isEmpty() || gate.waiting.getFirst() == write;
             boolean mayJoin =
                     gate.writes == 0 || (!TenantTallies.keepsValue(write.request) && fitsShare(machine, gate, part));
-            if (gate.waiting.getFirst() != write || !mayJoin) {
+            if (!isFirst || !mayJoin) {
                 return false;
             }
         }

@@ -52,10 +52,14 @@ final class TenantRoomTest {
         final TenantRoom.Write write;
 
         Call(int member, Request request) {
+            this(member, request, 1);
+        }
+
+        Call(int member, Request request, int entryBytes) {
             this.room = members.get(member);
             this.request = request;
             this.write = new TenantRoom.Write(
-                    request, 1, kit.machine.tenants().growth(request), () -> log.add(this), error -> {
+                    request, entryBytes, kit.machine.tenants().growth(request), () -> log.add(this), error -> {
                         refusals.add(error);
                         end();
                     });
@@ -207,6 +211,17 @@ final class TenantRoomTest {
         create(0, "/a/", QUEUES.requests() / 4);
 
         assertThat(refusals).containsOnly(EtcdError.TOO_MANY_REQUESTS).hasSizeGreaterThan(QUEUES.requests() / 9);
+    }
+
+    @Test
+    void aTenantsBacklogLeavesMostBytesToTheOthers() {
+        create(0, "/a/", SHARE);
+        new Call(0, MachineKit.put("/a/large", ""), (int) (QUEUES.proposalBytes() / 7)).begin();
+        assertThat(refusals).isEmpty();
+
+        new Call(0, MachineKit.put("/a/small", "")).begin();
+        assertThat(refusals).containsExactly(EtcdError.TOO_MANY_REQUESTS);
+        assertThat(create(0, "/b/", 1)).isSubsetOf(log);
     }
 
     @Test
