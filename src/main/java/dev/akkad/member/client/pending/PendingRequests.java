@@ -316,6 +316,11 @@ public final class PendingRequests {
             return false;
         }
         waiting.handed = handed;
+        // A time-out that came in between has missed the hand-over, and has said that the request cannot commit.
+        if (waiting.reply.equals(ANSWERED)) {
+            waiting.handed = null;
+            return false;
+        }
         return true;
     }
 
