@@ -98,7 +98,7 @@ public final class PageServer {
         route("GET /api/size", Privilege.AUTHENTICATED, keys::size);
         route("GET /api/largest", Privilege.AUTHENTICATED, keys::largest);
         UsageRoutes usage = new UsageRoutes(member, workers);
-        route("GET /api/tenants", Privilege.AUTHENTICATED, usage::tenants);
+        route("GET /api/tenants", Privilege.USER, usage::tenants);
         route("GET /api/owners", Privilege.ROOT, usage::owners);
         route(
                 "GET /api/clients",

@@ -153,6 +153,19 @@ final class TenantsIT {
     }
 
     @Test
+    void theFirstTenantWaitsForAMemberThatIsDown() {
+        try (TestCluster cluster = TestCluster.of(1, "--auto-compaction-retention=1h")) {
+            run(
+                            cluster,
+                            "member add absent --learner --peer-urls http://127.0.0.1:"
+                                    + Ports.free(1).getFirst())
+                    .ok();
+
+            assertRefused(run(cluster, "tenant add pay --prefix /pay/"), "a member is down");
+        }
+    }
+
+    @Test
     void aTenantThatMayTakeTheWholeQuotaRaisesNoAlarm() {
         try (TestCluster cluster = TestCluster.of(1, "--quota-backend-bytes=4MiB")) {
             run(cluster, "tenant add big --prefix /big/ --bytes 8MiB --force").ok();

@@ -105,7 +105,8 @@ public final class TenantCommands {
                       akkadutl issue DIRECTORY %<s
                       akkadctl user passwd %<s""".formatted(name));
         } else if (!tenant.getHasUser() && change.getWantsUser()) {
-            session.println("Authentication is off, so it has no user. Once it is on, add it again without limits.");
+            session.println("Authentication is off, so it has no user. Once it is on, repeat tenant add with only"
+                    + " the name and --prefix, which keeps the limits.");
         }
         tenant.getWarningsList().forEach(session::println);
     }

@@ -78,6 +78,7 @@ public final class TopCommand {
     private final Map<Address, Client> clients = new HashMap<>();
     private final Map<String, Prefix> prefixes = new HashMap<>();
     private final Map<ByteString, Integer> sizes = new HashMap<>();
+    private List<PrefixesResponse.Row> lastHistory = List.of();
 
     private static final class Prefix {
         private long keys;
@@ -228,17 +229,17 @@ public final class TopCommand {
         }
     }
 
-    /** Is empty if the member cannot tell, or does not answer. */
+    /** Is empty if the member cannot tell. While it does not answer, its last answer stands. */
     private List<PrefixesResponse.Row> history() throws Failure, InterruptedException {
         try {
-            return PrefixRows.of(
+            lastHistory = PrefixRows.of(
                     session.client(), PrefixRows.request(separator, depth).setHistoryOnly(true), deadline());
         } catch (RpcException e) {
             if (!e.isTransient()) {
                 throw Session.failure(Failure.ERROR, e);
             }
-            return List.of();
         }
+        return lastHistory;
     }
 
     private void members(PrintStream out, List<Address> addresses) throws Failure, InterruptedException {
