@@ -51,7 +51,8 @@ public final class Manual {
         return parts.length == 1
                 ? page
                 : Stream.of(page.split("(?m)^## ", -1))
-                        .filter(section -> anchor(section.lines().findFirst().orElse("")).equals(parts[1]))
+                        .filter(section ->
+                                anchor(section.lines().findFirst().orElse("")).equals(parts[1]))
                         .findFirst()
                         .orElseThrow(() -> new IllegalArgumentException("the manual has no " + place));
     }

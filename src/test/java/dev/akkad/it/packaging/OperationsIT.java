@@ -56,8 +56,10 @@ final class OperationsIT {
     }
 
     private void walk(Walk walk, String setUp) throws IOException {
-        List<String> lines =
-                onEveryHost(setUp + walk.text()).lines().map(OperationsIT::onLoopback).toList();
+        List<String> lines = onEveryHost(setUp + walk.text())
+                .lines()
+                .map(OperationsIT::onLoopback)
+                .toList();
         assertThat(Guide.parse(lines))
                 .as("commands, none of which may leave this machine")
                 .isNotEmpty()
