@@ -30,7 +30,12 @@ public final class Quota {
      * can take them there until they are reclaimed, and that must raise no alarm.
      */
     public boolean leavesNoMargin(Request request) {
-        return bytes > 0 && store.sizeBytes() + cost(request) >= bytes - bytes / 16;
+        return bytes > 0 && store.sizeBytes() + cost(request) >= bytes - marginBytes();
+    }
+
+    /** Returns {@link Long#MAX_VALUE} if there is no quota. */
+    public long marginBytes() {
+        return bytes > 0 ? bytes / 16 : Long.MAX_VALUE;
     }
 
     /**

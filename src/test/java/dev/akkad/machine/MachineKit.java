@@ -29,7 +29,7 @@ public final class MachineKit {
         this(MachineSettings.DEFAULT);
     }
 
-    MachineKit(MachineSettings settings) {
+    public MachineKit(MachineSettings settings) {
         this.settings = settings;
         this.machine = Machine.open(store, settings);
     }

@@ -31,8 +31,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps each tenant within its limits. A write is refused only if it does not fit beside what the tenant uses. Members
- * do not know of each other's writes in flight, so each has only a small share of the limit for them. A write that
- * fits, but not into that share, waits until earlier ones are applied. Thread-safe.
+ * do not know of each other's writes in flight, so each has only a small share of the limit and of the quota for
+ * them. A write that fits, but not into that share, waits until earlier ones are applied. Thread-safe.
  */
 public final class TenantRoom {
     private static final Logger LOG = LoggerFactory.getLogger(TenantRoom.class);
@@ -135,7 +135,7 @@ public final class TenantRoom {
     }
 
     EtcdError refusalAtQuota(Set<String> tenants) {
-        if (lines.admits(clock.monotonicMillis())) {
+        if (lines.admits("quota", clock.monotonicMillis())) {
             LOG.warn(
                     "refused a write of the tenants {}, because the store is in the last sixteenth of its quota",
                     tenants);
@@ -172,12 +172,10 @@ public final class TenantRoom {
     void end(Write write, boolean mayStillCommit) {
         List<Runnable> next = new ArrayList<>(0);
         synchronized (this) {
-            if (write.state == State.WAITING) {
-                unqueue(write);
-            } else if (write.state == State.IN_FLIGHT) {
+            if (write.state == State.IN_FLIGHT) {
                 land(write.growth, mayStillCommit);
             }
-            write.state = State.ENDED;
+            leave(write);
             advance(write.growth, next);
             if (undecidedHoldUpOthers()) {
                 next.add(barrierForUndecided());
@@ -252,6 +250,13 @@ public final class TenantRoom {
         }
     }
 
+    private void leave(Write write) {
+        if (write.state == State.WAITING) {
+            unqueue(write);
+        }
+        write.state = State.ENDED;
+    }
+
     private void unqueue(Write write) {
         waitingWrites--;
         for (String tenant : write.growth.keySet()) {
@@ -294,16 +299,22 @@ public final class TenantRoom {
 
     /** Returns null if the write must wait. */
     private @Nullable Runnable decide(Write write) {
-        Machine machine = machines.get();
-        if (machine != null && !hasItsTurn(machine, write)) {
-            return null;
+        Machine machine = Objects.requireNonNull(machines.get());
+        try {
+            return hasItsTurn(machine, write) ? admitOrRefuse(machine, write) : null;
+        } catch (IllegalStateException e) {
+            if (!machine.isReleased()) {
+                throw e;
+            }
+            leave(write);
+            return () -> write.refuse.accept(EtcdError.TIMEOUT); // A snapshot is replacing the machine.
         }
-        if (write.state == State.WAITING) {
-            unqueue(write);
-        }
-        write.state = State.ENDED;
-        if (machine == null) {
-            return () -> write.refuse.accept(EtcdError.TIMEOUT); // A snapshot is replacing it.
+    }
+
+    private Runnable admitOrRefuse(Machine machine, Write write) {
+        leave(write);
+        if (machine.quota().leavesNoMargin(write.request)) {
+            return () -> write.refuse.accept(refusalAtQuota(write.growth.keySet()));
         }
         if (TenantTallies.keepsValue(write.request) || exceeded(machine, write.growth) != null) {
             write.growth = machine.tenants().growth(write.request); // The estimate is from before it waited.
@@ -345,7 +356,9 @@ public final class TenantRoom {
         }
         Amounts limits = usage.tenant().limits();
         int others = Math.max(0, machine.members().size() - 1);
-        return part.getValue().fitsBeside(usage.used().plus(gate.inFlight), limits)
+        return gate.inFlight.bytes() + part.getValue().bytes()
+                        <= machine.quota().marginBytes() / (others + 1)
+                && part.getValue().fitsBeside(usage.used().plus(gate.inFlight), limits)
                 && part.getValue().fitsBeside(gate.inFlight.times(UNSEEN_SHARE * others), limits);
     }
 }

@@ -2,8 +2,11 @@ package dev.akkad.member.client.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.base.Bytes;
 import dev.akkad.base.heap.HeapPool;
+import dev.akkad.machine.Machine;
 import dev.akkad.machine.MachineKit;
+import dev.akkad.machine.MachineSettings;
 import dev.akkad.machine.auth.Amounts;
 import dev.akkad.machine.request.AuthRequest;
 import dev.akkad.machine.request.Capacity;
@@ -29,9 +32,10 @@ final class TenantRoomTest {
     /** A sixteenth of the limit, divided among two other members. */
     private static final int SHARE = KEYS / 32;
 
+    private static final int QUOTA_BYTES = 16 << 20;
     private static final QueueLimits QUEUES = QueueLimits.forLog(1 << 20);
 
-    private final MachineKit kit = new MachineKit();
+    private final MachineKit kit = new MachineKit(new MachineSettings(128, QUOTA_BYTES, 1));
     private final List<TenantRoom> members = IntStream.range(0, 3)
             .mapToObj(_ ->
                     new TenantRoom(() -> kit.machine, this::sendBarrier, QUEUES, HeapPool.UNLIMITED, new SystemClock()))
@@ -93,6 +97,7 @@ final class TenantRoomTest {
     private void applyAll() {
         for (Call call = log.poll(); call != null; call = log.poll()) {
             kit.done(call.request);
+            kit.store.sizeBytes(kit.store.sizeBytes() + Machine.cost(call.request));
             call.end();
         }
     }
@@ -128,6 +133,31 @@ final class TenantRoomTest {
         log.addAll(slow);
         applyAll();
         assertThat(kit.machine.liveKeys()).isEqualTo(KEYS + KEYS / 16);
+    }
+
+    @Test
+    void floodsOfATenantWithoutALimitOnBytesStopShortOfTheQuota() {
+        String value = "v".repeat(QUOTA_BYTES / 100);
+        kit.done(TenantKit.add("c", TenantKit.NO_LIMITS));
+        for (int i = 0; i < 150; i++) {
+            new Call(i % 3, MachineKit.put("/c/" + i, value)).begin();
+        }
+
+        applyAll();
+        assertThat(kit.machine.quota().isReached()).isFalse();
+        assertThat(kit.machine.liveKeys()).isGreaterThan(90);
+        assertThat(refusals).containsOnly(EtcdError.NO_SPACE);
+    }
+
+    @Test
+    void aWaitingWriteIsAnsweredWhileASnapshotReplacesTheMachine() {
+        kit.done(MachineKit.put("/a/kept", "v"));
+        Call first = create(0, "/a/", 1).getFirst();
+        new Call(0, new Request.Put(MachineKit.b("/a/kept"), Bytes.EMPTY, 0, false, true, false)).begin();
+
+        kit.machine.release();
+        first.end();
+        assertThat(refusals).containsExactly(EtcdError.TIMEOUT);
     }
 
     @Test
