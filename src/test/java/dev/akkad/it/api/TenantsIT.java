@@ -154,14 +154,16 @@ final class TenantsIT {
 
     @Test
     void theFirstTenantWaitsForAMemberThatIsDown() {
-        try (TestCluster cluster = TestCluster.of(1, "--auto-compaction-retention=1h")) {
-            run(
-                            cluster,
-                            "member add absent --learner --peer-urls http://127.0.0.1:"
-                                    + Ports.free(1).getFirst())
-                    .ok();
+        // Once the members' releases have passed, this is refused for its limit, and so it never adds the tenant.
+        String add = "tenant add pay --prefix /pay/ --leases 5";
+        try (TestCluster cluster = TestCluster.of(3, "--auto-compaction-retention=1h")) {
+            Eventually.holds(
+                    "all have announced their release",
+                    () -> run(cluster, add).stderr().contains("authentication"));
 
-            assertRefused(run(cluster, "tenant add pay --prefix /pay/"), "a member is down");
+            cluster.member(2).terminate(Duration.ofMinutes(1));
+            Eventually.holds(
+                    "the absence is noticed", () -> run(cluster, add).stderr().contains("a member is down"));
         }
     }
 

@@ -25,6 +25,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -69,6 +70,38 @@ final class TenantTalliesTest {
         CheckpointStore.Sealed sealed = random.nextInt(5) == 0 ? store.seal() : null;
         if (sealed != null) {
             store.write(sealed);
+        }
+    }
+
+    /** The prefixes begin and end within leaves of the index, which hold packed, overwritten and deleted keys. */
+    @Test
+    void aCountAcrossManyLeavesEqualsARecount(@TempDir Path root) throws IOException {
+        Random random = new Random(1);
+        Tables.create(root);
+        try (Tables tables = Tables.open(root, TableSettings.STANDARD.withoutSync())) {
+            try (TableStore store = new TableStore(tables, SpaceGuard.without(root))) {
+                Machine machine = Machine.open(store, MachineSettings.DEFAULT);
+                for (int i = 0; i < 3000; i++) {
+                    String key = "/%s/%d"
+                            .formatted(TenantKit.NAMES.get(i % 3), 1L << random.nextInt(40) | random.nextInt(30));
+                    Request request = i % 7 == 0
+                            ? MachineKit.delete(MachineKit.key(key))
+                            : MachineKit.put(key, "v".repeat(random.nextInt(2000)));
+                    machine.apply(i + 1L, 1, request);
+                }
+                TenantKit.NAMES.forEach(
+                        name -> machine.apply(machine.appliedIndex() + 1, 1, TenantKit.add(name, NO_LIMITS)));
+                machine.applied();
+                Recount.assertAgrees("when added", machine, store);
+                store.write(Objects.requireNonNull(store.seal()));
+            }
+            try (TableStore store = new TableStore(tables, SpaceGuard.without(root))) {
+                Machine machine = Machine.open(store, MachineSettings.DEFAULT);
+                assertThat(machine.tenants().all())
+                        .hasSize(3)
+                        .allMatch(usage -> usage.used().keys() > 300);
+                Recount.assertAgrees("after a start", machine, store);
+            }
         }
     }
 

@@ -57,6 +57,28 @@ final class PendingRequestsTest {
     }
 
     @Test
+    void aRequestThatTimesOutDuringItsHandOverIsNotProposed() {
+        List<Boolean> mayStillCommit = new ArrayList<>();
+        Reply<Outcome> timesOut = new Reply<>() {
+            @Override
+            public void complete(Outcome outcome) {
+                answers.add(outcome);
+            }
+
+            @Override
+            public boolean isWanted() {
+                pending.complete(1, new Outcome.Refused(EtcdError.TIMEOUT));
+                return true;
+            }
+        };
+        pending.register(new PendingRequests.Waiting(1, PendingRequests.Kind.PROPOSAL, 0, timesOut)
+                .endingWith(mayStillCommit::add));
+
+        assertThat(pending.handOver(handed(1))).isFalse();
+        assertThat(mayStillCommit).containsExactly(false);
+    }
+
+    @Test
     void anAbandonedRequestIsNotProposed() {
         pending.register(new PendingRequests.Waiting(1, PendingRequests.Kind.PROPOSAL, 0, new Reply<>() {
             @Override
