@@ -18,7 +18,6 @@ import dev.akkad.machine.wire.pb.tenantpb.LeaseOwnersRequest;
 import dev.akkad.machine.wire.pb.tenantpb.LeaseOwnersResponse;
 import dev.akkad.machine.wire.pb.tenantpb.PrefixesRequest;
 import dev.akkad.machine.wire.pb.tenantpb.PrefixesResponse;
-import dev.akkad.member.client.Occupancy;
 import dev.akkad.member.runtime.system.SpareThreads;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -64,9 +63,7 @@ public final class UsageCalls {
 
     private static void prefixes(GrpcCall call, PrefixSizes.Query query) {
         TenantCalls.inspect(
-                call,
-                occupancy ->
-                        scan(call, occupancy, () -> rows(occupancy.browser().sizes(query))));
+                call, occupancy -> scan(call, () -> rows(occupancy.browser().sizes(query))));
     }
 
     private static PrefixesResponse rows(List<PrefixSizes.Row> rows) {
@@ -84,8 +81,7 @@ public final class UsageCalls {
         TenantCalls.whenCurrent(
                 call,
                 Privilege.ROOT,
-                occupancy ->
-                        scan(call, occupancy, () -> owners(occupancy.browser().leases(), request)));
+                occupancy -> scan(call, () -> owners(occupancy.browser().leases(), request)));
     }
 
     private static LeaseOwnersResponse owners(LeaseBrowser leases, LeaseOwnersRequest request) {
@@ -103,11 +99,11 @@ public final class UsageCalls {
         return response.build();
     }
 
-    private static void scan(GrpcCall call, Occupancy occupancy, Supplier<MessageLite> work) {
+    private static void scan(GrpcCall call, Supplier<MessageLite> work) {
         try {
             SCANS.execute(() -> {
                 if (!call.isEnded()) {
-                    call.loop().inbox().execute(answer(call, occupancy, work));
+                    call.loop().inbox().execute(answer(call, work));
                 }
             });
         } catch (RejectedExecutionException _) {
@@ -115,16 +111,13 @@ public final class UsageCalls {
         }
     }
 
-    private static Runnable answer(GrpcCall call, Occupancy occupancy, Supplier<MessageLite> work) {
+    private static Runnable answer(GrpcCall call, Supplier<MessageLite> work) {
         try {
             MessageLite response = work.get();
             return () -> call.complete(response);
-        } catch (RuntimeException e) {
-            if (occupancy.machine().isReleased()) { // A snapshot has replaced the store meanwhile.
-                return () -> call.refuse(EtcdError.TIMEOUT);
-            }
-            LOG.error("a scan for the usage failed", e);
-            return () -> call.fail(new GrpcError(GrpcCode.INTERNAL, "akkad: the scan failed; see the member's log"));
+        } catch (RuntimeException e) { // A snapshot may have replaced the store meanwhile.
+            LOG.warn("a scan for the usage failed", e);
+            return () -> call.fail(new GrpcError(GrpcCode.UNAVAILABLE, "akkad: the scan failed; see the member's log"));
         }
     }
 }

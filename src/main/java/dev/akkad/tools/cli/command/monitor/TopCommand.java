@@ -78,7 +78,6 @@ public final class TopCommand {
     private final Map<Address, Client> clients = new HashMap<>();
     private final Map<String, Prefix> prefixes = new HashMap<>();
     private final Map<ByteString, Integer> sizes = new HashMap<>();
-    private List<PrefixesResponse.Row> lastHistory = List.of();
 
     private static final class Prefix {
         private long keys;
@@ -207,7 +206,7 @@ public final class TopCommand {
         members(out, addresses);
         out.println("leases " + leases());
         out.println();
-        prefixes(out, millis, history());
+        prefixes(out, millis, history(out));
         session.flush();
     }
 
@@ -229,17 +228,18 @@ public final class TopCommand {
         }
     }
 
-    /** Is empty if the member cannot tell. While it does not answer, its last answer stands. */
-    private List<PrefixesResponse.Row> history() throws Failure, InterruptedException {
+    /** Is empty if the member cannot tell, or does not answer. */
+    private List<PrefixesResponse.Row> history(PrintStream out) throws Failure, InterruptedException {
         try {
-            lastHistory = PrefixRows.of(
+            return PrefixRows.of(
                     session.client(), PrefixRows.request(separator, depth).setHistoryOnly(true), deadline());
         } catch (RpcException e) {
             if (!e.isTransient()) {
                 throw Session.failure(Failure.ERROR, e);
             }
+            out.println("The history is left out, because the member has not answered.");
+            return List.of();
         }
-        return lastHistory;
     }
 
     private void members(PrintStream out, List<Address> addresses) throws Failure, InterruptedException {
