@@ -93,8 +93,12 @@ final class AnswerLimitTest {
                         .getHeader()
                         .getRevision())
                 .isEqualTo(43);
-        assertThat(fixture.get("/metrics").text())
-                .contains("akkad_answer_memory_bytes " + TextFormat.number((double) held()));
+        // The small responses give their memory back after their clients have them.
+        Eventually.holds(
+                "the metric shows what stays held",
+                () -> fixture.get("/metrics")
+                        .text()
+                        .contains("akkad_answer_memory_bytes " + TextFormat.number((double) held())));
 
         sleepers.forEach(GrpcClient::close);
         Eventually.holds("the expected memory is held", () -> held() == 0);
