@@ -20,8 +20,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The steps of docs/operate/migrate.md, from three etcd members to three of akkad and back to etcd's old ports. Peers, fronts
- * and commands use TLS; each {@link Subject} has a URL without.
+ * The steps of docs/operate/migrate.md, from three etcd members to three of akkad and back to etcd's old ports.
+ * Peers, fronts and commands use TLS; each {@link Subject} has a URL without.
  */
 public final class RoundTrip {
     public static final int MEMBERS = 3;
