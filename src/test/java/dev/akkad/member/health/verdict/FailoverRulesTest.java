@@ -103,7 +103,7 @@ final class FailoverRulesTest {
     void writesPauseUntilTheTakeover() {
         m1.heardAt = 1;
         status = new PairStatus.NoFailover(Obstacle.SILENT, 1, "");
-        assertThat(says(m2, Kind.NO_MAJORITY)).contains("has taken over").doesNotContain("lost-majority");
+        assertThat(says(m2, Kind.NO_MAJORITY)).contains("has taken over").doesNotContain("lost-data.md");
 
         witness = WitnessState.NONE;
         assertThat(says(m2, Kind.NO_MAJORITY)).contains("needs 2 of the 2");
