@@ -34,7 +34,7 @@
     <netty.version>4.2.22.Final</netty.version>
     <tcnative.version>2.0.87.Final</tcnative.version>
     <grpc.version>1.86.0</grpc.version>
-    <jetcd.version>0.8.7</jetcd.version>
+    <jetcd.version>0.8.8</jetcd.version>
     <protobuf.version>4.37.1</protobuf.version>
     <protoc.version>4.37.1</protoc.version>
     <google-common-protos.version>2.85.0</google-common-protos.version>
@@ -42,7 +42,7 @@
     <leveldbjni.version>1.8</leveldbjni.version>
     <leveldb.version>0.12</leveldb.version>
     <bcrypt.version>0.10.2</bcrypt.version>
-    <nimbus-jose-jwt.version>10.11.1</nimbus-jose-jwt.version>
+    <nimbus-jose-jwt.version>10.11.2</nimbus-jose-jwt.version>
     <snakeyaml.version>2.7</snakeyaml.version>
     <jagged.version>1.0.0</jagged.version>
     <bouncycastle.version>1.87</bouncycastle.version>
@@ -58,7 +58,7 @@
     <junit.version>5.14.5</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.1</archunit.version>
-    <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
+    <opentelemetry-proto.version>1.12.0-alpha</opentelemetry-proto.version>
 
     <errorprone.version>2.54.0</errorprone.version>
     <nullaway.version>0.14.4</nullaway.version>
