@@ -13,11 +13,14 @@ import dev.akkad.tools.session.BackupFlags;
 import dev.akkad.tools.session.GlobalFlags;
 import java.io.IOException;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The reference lists every command of the three programs, with its flags and examples. */
 final class CommandsReferenceTest {
+    private static final int SHARED_FLAGS_MIN = 5;
+
     @Test
     void akkadIsCurrent() throws IOException {
         assertCurrent(HelpProgram.tree(), List.of());
@@ -41,12 +44,12 @@ final class CommandsReferenceTest {
     private static void assertCurrent(Command<?> program, List<Flag> globals) throws IOException {
         StringBuilder text = new StringBuilder(contents(program.name(), program));
         text.append(sharedFlags(globals));
-        program.children().forEach(command -> text.append(section(program, program.name(), command)));
+        program.children().forEach(command -> text.append(section(program, program.name(), program, command)));
 
         ReferencePage.COMMANDS.assertCurrent(program.name(), text.toString());
     }
 
-    private static String section(Command<?> program, String parent, Command<?> command) {
+    private static String section(Command<?> program, String parent, Command<?> group, Command<?> command) {
         String title = parent + " " + command.name();
         StringBuilder text = new StringBuilder(parent.equals(program.name()) ? "### " : "#### ");
         text.append(title + "\n\n" + about(command) + "\n\n");
@@ -54,24 +57,43 @@ final class CommandsReferenceTest {
             text.append("Usage: " + code((title + " " + command.synopsis()).strip()) + "\n\n");
             // akkad local repeats the flags of a member, which have a page of their own.
             List<Flag> storage = command.flags().containsAll(BackupFlags.STORAGE) ? BackupFlags.STORAGE : List.of();
-            text.append(flags(command.flags().stream()
-                    .filter(flag -> !program.flags().contains(flag) && !storage.contains(flag))));
+            List<Flag> own = command.flags().stream()
+                    .filter(flag -> !program.flags().contains(flag) && !storage.contains(flag))
+                    .toList();
+            text.append(ownFlags(parent, group.children().stream().takeWhile(other -> !other.equals(command)), own));
             text.append(storage.isEmpty() ? "" : "It takes [the flags for S3](#flags-for-s3).\n\n");
         } else {
             text.append(contents(title, command)).append(sharedFlags(command.flags()));
         }
         text.append(examples(program.name(), command.examples()));
-        command.children().forEach(child -> text.append(section(program, title, child)));
+        command.children().forEach(child -> text.append(section(program, title, command, child)));
         return text.toString();
+    }
+
+    /** Where an earlier command of the group has explained many of them, they are only named. */
+    private static String ownFlags(String group, Stream<? extends Command<?>> earlier, List<Flag> own) {
+        return earlier.filter(
+                        other -> own.stream().filter(other.flags()::contains).count() >= SHARED_FLAGS_MIN)
+                .findFirst()
+                .map(other -> flags(own.stream().filter(flag -> !other.flags().contains(flag)))
+                        + "It shares these flags with %s: %s.%n%n"
+                                .formatted(
+                                        link(group, other),
+                                        own.stream()
+                                                .filter(other.flags()::contains)
+                                                .map(flag -> code("--" + flag.name()))
+                                                .collect(Collectors.joining(", "))))
+                .orElseGet(() -> flags(own.stream()));
+    }
+
+    private static String link(String group, Command<?> command) {
+        return "[`%s`](#%s-%s)".formatted(command.name(), group.replace(' ', '-'), command.name());
     }
 
     private static String contents(String title, Command<?> group) {
         return table(
                 List.of("command", "what it does"),
-                group.children().stream()
-                        .map(child -> List.of(
-                                "[`%s`](#%s-%s)".formatted(child.name(), title.replace(' ', '-'), child.name()),
-                                about(child))));
+                group.children().stream().map(child -> List.of(link(title, child), about(child))));
     }
 
     private static String about(Command<?> command) {
