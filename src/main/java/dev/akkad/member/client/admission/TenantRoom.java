@@ -156,16 +156,22 @@ public final class TenantRoom {
             if (!undecided.isEmpty()) {
                 next.add(barrierForUndecided());
             }
-            Runnable step = write.state == State.NEW ? decide(write) : null;
-            if (step != null) {
-                next.add(step);
-            } else if (write.state == State.NEW && isBacklogFull(write)) {
-                next.add(() -> write.refuse.accept(EtcdError.TOO_MANY_REQUESTS));
-            } else if (write.state == State.NEW) {
-                queue(write);
+            if (write.state == State.NEW) {
+                decideOrQueue(write, next);
             }
         }
         next.forEach(Runnable::run);
+    }
+
+    private void decideOrQueue(Write write, List<Runnable> next) {
+        Runnable step = decide(write);
+        if (step != null) {
+            next.add(step);
+        } else if (isBacklogFull(write)) {
+            next.add(() -> write.refuse.accept(EtcdError.TOO_MANY_REQUESTS));
+        } else {
+            queue(write);
+        }
     }
 
     /** @param mayStillCommit is false if the write was never proposed, or its effect is in the tenant's usage */
