@@ -25,6 +25,7 @@ final class Incidents {
     private final Faults faults;
     private final Procedures procedures;
     private final Maintenance maintenance;
+    private final Neighbours neighbours;
     private final Fleet fleet;
     private final Random random;
 
@@ -35,6 +36,7 @@ final class Incidents {
         faults = new Faults(site, traffic);
         procedures = new Procedures(site, operator, traffic, catalog);
         maintenance = new Maintenance(site, operator, traffic);
+        neighbours = new Neighbours(site, traffic);
         this.fleet = fleet;
         random = new Random(new SplittableRandom(seed).nextLong());
     }
@@ -131,6 +133,8 @@ final class Incidents {
             case BURST -> fleet.burst(draw, isAlone);
             case STALL -> fleet.stall(draw, isAlone);
             case LEAK -> fleet.leak(draw, isAlone);
+            case LARGE_VALUES -> neighbours.moveLargeValues(draw, isAlone);
+            case FULL_TENANT -> neighbours.fillTenant(draw);
             case LOST_BACKUP -> procedures.loseBackup();
             case NEW_KEYS -> procedures.renewKeys();
             case DELETE_AND_UNDO -> procedures.deleteAndUndo(draw.random().nextBoolean(), isAlone);

@@ -71,9 +71,13 @@ final class LongRunIT {
             site.services().forEach(Service::start);
             Operator operator = new Operator(site);
             operator.addUsers();
+            Neighbours.moveIn(site);
             traffic.insist("the catalog is filled", catalog::fill);
             traffic.start();
             operator.settle();
+            if (!isPair) {
+                operator.awaitFollowersCommit();
+            }
             Thread renewals = site.violations().start("renewals", () -> renewUntilInterrupted(operator));
             try {
                 Fleet fleet = new Fleet(traffic, LENGTH.isZero() ? 2_000 : 5_000);

@@ -141,8 +141,23 @@ final class Operator {
     }
 
     boolean accepts(String url, String folder) {
-        String curl = "'%s' -fsS --cacert prod/admin/ca.pem --cert %2$s/cert.pem --key %2$s/key.pem %3$s/version";
-        return site.run(curl.formatted(Judges.curl(), folder, url)).exit() == 0;
+        return fetch(url + "/version", folder).exit() == 0;
+    }
+
+    private Shell.Result fetch(String url, String folder) {
+        String curl = "'%s' -fsS --cacert prod/admin/ca.pem --cert %2$s/cert.pem --key %2$s/key.pem %3$s";
+        return site.run(curl.formatted(Judges.curl(), folder, url));
+    }
+
+    /** The members' distance would otherwise test nothing that loopback does not. */
+    void awaitFollowersCommit() {
+        site.violations()
+                .await(
+                        () -> "the leader lets its followers commit",
+                        () -> site.urls().stream()
+                                .anyMatch(url -> fetch(url + "/metrics", "prod/admin")
+                                        .stdout()
+                                        .contains("\nakkad_followers_commit 1")));
     }
 
     private static long term(String status) {

@@ -14,8 +14,7 @@ import java.util.stream.IntStream;
 /** What people do to the whole cluster, by the manual or by mistake. */
 final class Procedures {
     private static final String ON_STAGING = ". staging/admin/env; ";
-    private static final String COMPACT =
-            "etcdctl compaction $(etcdctl put probe 1 -w fields | sed -n 's/^.Revision. : //p')";
+    static final String COMPACT = "etcdctl compaction $(etcdctl put probe 1 -w fields | sed -n 's/^.Revision. : //p')";
     private static final int COMPACTIONS = 5;
 
     /** The members exchange their reports once a second. */

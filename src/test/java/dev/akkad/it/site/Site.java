@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Judges;
 import dev.akkad.Ports;
+import dev.akkad.bench.compare.process.DelayProxy;
 import dev.akkad.it.cluster.Shell;
 import dev.akkad.it.faults.PeerProxy;
 import dev.akkad.it.packaging.PackageRoot;
@@ -27,6 +28,9 @@ import java.util.stream.Stream;
 final class Site implements AutoCloseable {
     static final Duration CERTIFICATE_LIFE = Duration.ofMinutes(4);
     static final Duration STALE_AFTER = Duration.ofSeconds(30);
+
+    /** The most that the default time-outs suit. At this distance, the followers of three commit by themselves. */
+    private static final Duration ROUND_TRIP = Duration.ofMillis(10);
 
     /** An undo takes one transaction for each key. */
     private static final Duration COMMAND_LIMIT = Duration.ofMinutes(8);
@@ -72,6 +76,7 @@ final class Site implements AutoCloseable {
     private final List<Service> members = new CopyOnWriteArrayList<>();
     private final PeerProxy network =
             new PeerProxy(host -> hosts.get(host).member().pid());
+    private final DelayProxy distance = new DelayProxy(ROUND_TRIP);
     private final Service backup;
 
     private record Host(Service member, int clientPort, int peerPort) {}
@@ -113,8 +118,16 @@ final class Site implements AutoCloseable {
         String command = "'%s' slow-disk \"$PWD/package/usr/bin/akkad\" --config-file prod/%s/akkad.yml";
         List<Integer> ports = Ports.free(2);
         hosts.add(new Host(service(name, memberJvm, command.formatted(goLoad, name)), ports.get(0), ports.get(1)));
-        int advertised = network.add(new InetSocketAddress(InetAddress.getLoopbackAddress(), ports.get(1)));
+        int advertised = network.add(new InetSocketAddress(InetAddress.getLoopbackAddress(), delayed(ports.get(1))));
         return "%s=127.0.0.1:%d:%d".formatted(name, ports.get(0), advertised);
+    }
+
+    private int delayed(int port) {
+        try {
+            return distance.add(port);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     Service newestHost() {
@@ -268,9 +281,10 @@ final class Site implements AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public void close() throws IOException {
         hosts.forEach(host -> host.member().close());
         backup.close();
         network.close();
+        distance.close();
     }
 }
