@@ -34,7 +34,8 @@
     <netty.version>4.2.22.Final</netty.version>
     <tcnative.version>2.0.87.Final</tcnative.version>
     <grpc.version>1.86.0</grpc.version>
-    <jetcd.version>0.8.8</jetcd.version>
+    <!-- Not 0.8.8, which goes back from Vert.x 5 to 4. -->
+    <jetcd.version>0.8.7</jetcd.version>
     <protobuf.version>4.37.1</protobuf.version>
     <protoc.version>4.37.1</protoc.version>
     <google-common-protos.version>2.85.0</google-common-protos.version>

@@ -11,7 +11,7 @@ repositories {
 }
 
 dependencies {
-    implementation("io.etcd:jetcd-core:0.8.8")
+    implementation("io.etcd:jetcd-core:0.8.7")
     testImplementation("dev.akkad:akkad-embed:${property("akkad.version")}")
     testImplementation("org.junit.jupiter:junit-jupiter:5.14.5")
     testRuntimeOnly("org.junit.platform:junit-platform-launcher")

@@ -9,7 +9,7 @@
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <akkad.version>0.4.0-SNAPSHOT</akkad.version>
-    <jetcd.version>0.8.8</jetcd.version>
+    <jetcd.version>0.8.7</jetcd.version>
   </properties>
 
   <dependencies>

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.concurrent.ExecutionException;
 
 /**
- * A counter that is right if its client tells the truth. It passes with jetcd 0.8.8. With -Djetcd.version=0.8.3 it
+ * A counter that is right if its client tells the truth. It passes with jetcd 0.8.7. With -Djetcd.version=0.8.3 it
  * counts too far: that release repeats a transaction whose answer was lost, and reports that its condition does not
  * hold.
  */
