@@ -5,44 +5,48 @@
 readonly clients=20 refused='too many requests|exceeds available memory|needs the memory'
 admin=$PWD/prod/admin
 cd "$(mktemp -d)" || exit
-trap 'jobs -pr | xargs -r kill; rm -r "$PWD"' EXIT
+observers=()
+# An observer may have ended already, with a refusal or with its token.
+trap 'kill "${observers[@]}" 2>/dev/null || true; rm -r "$PWD"' EXIT
 
 web=("$curl" -sSN --noproxy '*' --max-time 120 --cacert "$admin/ca.pem" --cert "$admin/cert.pem" --key "$admin/key.pem")
 field() { sed -n "s/.*\"$1\":\"\([^\"]*\)\".*/\1/p"; }
 log_in() { token=$("${web[@]}" "$url/v3/auth/authenticate" -d '{"name": "bulky", "password": "secret"}' | field token); }
 call() { "${web[@]}" -H "Authorization: $token" "$url/v3/$1" -d "$2"; }
 
-# Each file must have the expected text or a refusal, and one at least the former.
-judge() { # EXPECTED_FILE ANSWER...
+is_acknowledged() { grep -q '"revision"'; }
+has_the_value() { head -n 1 | field value | tr -d '\n' | cmp -s - value; }
+
+# Each answer must pass the test or be a refusal, and at least one must pass.
+judge() { # TEST ANSWER...
   local answer served=0
   for answer in "${@:2}"; do
-    if grep -qFf "$1" "$answer"; then
+    if "$1" <"$answer"; then
       served=$((served + 1))
     else
       grep -qE "$refused" "$answer" || { echo "$answer: $(head -c 300 "$answer")" >&2 && return 1; }
     fi
   done
-  echo "$served of $clients for $2"
+  echo "$served of $clients pass $1"
   ((served > 0))
 }
 
 head -c 1000000 /dev/urandom | base64 -w0 >value
 name=$(printf app/large | base64)
 printf '{"key": "%s", "value": "%s"}' "$name" "$(<value)" >put.json
-echo '"revision"' >revision
 
 log_in
 for i in $(seq $clients); do call kv/put @put.json >"put.$i" & done
 wait
-judge revision put.[0-9]*
+judge is_acknowledged put.[0-9]*
 log_in
-call kv/range "{\"key\": \"$name\"}" | field value | tr -d '\n' | cmp - value
+call kv/range "{\"key\": \"$name\"}" | has_the_value
 
 # The lease outlasts the observers, and a run that fails leaves no leader in the way of the next.
 name=$(printf %s "app/election/${PWD##*/}" | base64)
 lease=$(call lease/grant '{"TTL": 150}' | field ID)
 printf '{"name": "%s", "lease": "%s", "value": "%s"}' "$name" "$lease" "$(<value)" >campaign.json
-call election/campaign @campaign.json | grep -q '"leader"'
+call election/campaign @campaign.json | grep '"leader"' >/dev/null
 for i in $(seq $clients); do
   "${web[@]}" -H "Authorization: $token" "$url/v3/election/observe" -d "{\"name\": \"$name\"}" >"observer.$i" &
   observers[i]=$!
@@ -50,6 +54,6 @@ done
 for i in $(seq $clients); do
   while kill -0 "${observers[i]}" 2>/dev/null && [ "$(wc -l <"observer.$i")" = 0 ]; do sleep 0.2; done
 done
-judge value observer.*
+judge has_the_value observer.*
 log_in
-call lease/revoke "{\"ID\": \"$lease\"}" | grep -q '"revision"'
+call lease/revoke "{\"ID\": \"$lease\"}" | is_acknowledged
