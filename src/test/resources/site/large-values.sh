@@ -2,17 +2,26 @@
 # election. A member may refuse some of them for lack of memory, but it must answer each, and serve some whole.
 # shellcheck shell=bash
 # shellcheck disable=SC2154 # the caller sets url and curl
-readonly clients=20 refused='too many requests|exceeds available memory|needs the memory'
+readonly clients=20
+# A call may also outlast its time-out, or the site's token of ten seconds.
+readonly refused='too many requests|exceeds available memory|needs the memory|timed out|invalid auth token'
 admin=$PWD/prod/admin
-cd "$(mktemp -d)" || exit
+work=$(mktemp -d) && cd "$work" || exit
 observers=()
 # An observer may have ended already, with a refusal or with its token.
-trap 'kill "${observers[@]}" 2>/dev/null || true; rm -r "$PWD"' EXIT
+trap 'kill "${observers[@]}" 2>/dev/null || true; rm -r "$work"' EXIT
 
 web=("$curl" -sSN --noproxy '*' --max-time 120 --cacert "$admin/ca.pem" --cert "$admin/cert.pem" --key "$admin/key.pem")
 field() { sed -n "s/.*\"$1\":\"\([^\"]*\)\".*/\1/p"; }
 log_in() { token=$("${web[@]}" "$url/v3/auth/authenticate" -d '{"name": "bulky", "password": "secret"}' | field token); }
 call() { "${web[@]}" -H "Authorization: $token" "$url/v3/$1" -d "$2"; }
+
+# A single client comes back after a refusal. Prints the first other answer.
+insist() { # PATH BODY
+  local end=$((SECONDS + 60))
+  while log_in && call "$1" "$2" >answer && grep -qE "$refused" answer && ((SECONDS < end)); do sleep 1; done
+  cat answer
+}
 
 is_acknowledged() { grep -q '"revision"'; }
 has_the_value() { head -n 1 | field value | tr -d '\n' | cmp -s - value; }
@@ -39,14 +48,14 @@ log_in
 for i in $(seq $clients); do call kv/put @put.json >"put.$i" & done
 wait
 judge is_acknowledged put.[0-9]*
-log_in
-call kv/range "{\"key\": \"$name\"}" | has_the_value
+insist kv/range "{\"key\": \"$name\"}" | has_the_value
 
 # The lease outlasts the observers, and a run that fails leaves no leader in the way of the next.
 name=$(printf %s "app/election/${PWD##*/}" | base64)
-lease=$(call lease/grant '{"TTL": 150}' | field ID)
+lease=$(insist lease/grant '{"TTL": 300}' | field ID)
 printf '{"name": "%s", "lease": "%s", "value": "%s"}' "$name" "$lease" "$(<value)" >campaign.json
-call election/campaign @campaign.json | grep '"leader"' >/dev/null
+insist election/campaign @campaign.json | grep '"leader"' >/dev/null
+log_in
 for i in $(seq $clients); do
   "${web[@]}" -H "Authorization: $token" "$url/v3/election/observe" -d "{\"name\": \"$name\"}" >"observer.$i" &
   observers[i]=$!
@@ -55,5 +64,4 @@ for i in $(seq $clients); do
   while kill -0 "${observers[i]}" 2>/dev/null && [ "$(wc -l <"observer.$i")" = 0 ]; do sleep 0.2; done
 done
 judge has_the_value observer.*
-log_in
-call lease/revoke "{\"ID\": \"$lease\"}" | is_acknowledged
+insist lease/revoke "{\"ID\": \"$lease\"}" | is_acknowledged

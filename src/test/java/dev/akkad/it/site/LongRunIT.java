@@ -36,6 +36,9 @@ final class LongRunIT {
     /** Each alone, so that a majority must serve during the partition, and the volume predates a recovery. */
     private static final List<Incident> LAST = List.of(Incident.PARTITION, Incident.OLD_VOLUME, Incident.REHEARSAL);
 
+    /** Another incident would excuse their failures, so they come once more, alone. */
+    private static final List<Incident> AGAIN = List.of(Incident.BURST, Incident.LARGE_VALUES);
+
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
 
@@ -114,7 +117,7 @@ final class LongRunIT {
                 incidents.play(deck, Set.of(), () -> System.nanoTime() < end);
             }
         }
-        LAST.stream()
+        Stream.concat(LAST.stream(), AGAIN.stream())
                 .filter(deck::contains)
                 .forEach(incident -> incidents.play(List.of(incident), Set.of(), () -> true));
         // Last, so that a leak does not hide what the second half would find.

@@ -61,7 +61,7 @@ final class Neighbours {
                         site.url(draw.victim()),
                         Judges.curl(),
                         Program.CHECKOUT.resolve("src/test/resources/site/large-values.sh")));
-        Violations.log("  large values: " + result.stdout().lines().toList() + ", exit " + result.exit());
+        Violations.log("  large values: " + result);
         if (isAlone) {
             result.ok();
         }
