@@ -93,13 +93,23 @@ final class Answers {
     void start() {
         waiting.removeIf(received -> !received.host.isAlive());
         for (Received received : waiting) {
-            if (received.host.isPaused() || received.host.costNanos() > 0 || received.host.isBusyAt(now())) {
+            if (received.host.isPaused()
+                    || received.host.costNanos() > 0
+                    || received.host.isBusyAt(now())
+                    || awaitsHeldDeletions(received)) {
                 received.runsSinceNanos = now();
             } else if (now() - received.runsSinceNanos > received.timeoutNanos) {
                 report(received, "is not answered");
             }
         }
         world.laterMillis(POLL_MILLIS, this::start);
+    }
+
+    /** As in etcd, no time-out covers the deletions of a physical compaction, which need the applying thread. */
+    private boolean awaitsHeldDeletions(Received received) {
+        return received.request instanceof Request.Compact compact
+                && compact.physical()
+                && received.host.freeAt(SimMember.KEYSPACE_DISPATCHER, now()) > now();
     }
 
     private void answered(Received received, Outcome outcome) {
