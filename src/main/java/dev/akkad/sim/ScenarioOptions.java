@@ -18,7 +18,7 @@ final class ScenarioOptions {
                     + " kubernetes=0 minority=0 outages=1 answers=1 opening-millis=0 nested-permille=0"
                     + " kept-millis=0 compare-millis=0 greedy-permille=0 queues=0 quota-bytes=0 users=0"
                     + " link-kilobits=0 fast-failover=0 distance-micros=0 announcing=1 older-member=0"
-                    + " forced-alone=0 checkpoint-millis=0 freeze-percent=0 dead-urls=0";
+                    + " forced-alone=0 checkpoint-millis=0 freeze-percent=0 dead-urls=0 quiet-victim=0";
 
     private ScenarioOptions() {}
 

@@ -109,6 +109,8 @@ public enum Setting {
     ANNOUNCING(random -> pick(random, 0, 1, 2, 2, 3, 3)),
     /** Whether the first member lacks the fields of messages that release 0.3.0 lacks. */
     OLDER_MEMBER(random -> pick(random, 0, 0, 0, 1)),
+    /** Which actor with few messages a process strikes first: 0 = none, 1 = membership, 2 = reader-history. */
+    QUIET_VICTIM(random -> random.nextInt(5) == 0 ? pick(random, 1, 2) : 0),
     /** So many learners are kept in the cluster; if any, each member that joins has {@code --replica}. */
     REPLICAS(random -> 0),
     /** Which {@link DataLoss} members with autopilot suffer, from 1; 0 = no autopilot. Set by scenarios. */

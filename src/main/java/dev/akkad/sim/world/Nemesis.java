@@ -36,6 +36,9 @@ public final class Nemesis {
     /** Actors that a strike at a random moment would hardly ever meet. */
     private static final Set<String> SHORT_LIVED = Set.of("export", "overflow");
 
+    /** Actors that get so few messages that a strike is usually replaced by the next before it meets one. */
+    private static final Map<Long, String> QUIET = Map.of(1L, "membership", 2L, "reader-history");
+
     private final World world;
     private final Effects effects;
     private final SplittableRandom random;
@@ -320,6 +323,10 @@ public final class Nemesis {
         SimMember.Process process = member.process();
         if (isOn && process != null && SHORT_LIVED.contains(actor)) {
             process.strikes().after(1 + random.nextInt(2), actor, random.nextBoolean(), isError);
+        } else if (isOn
+                && process != null
+                && actor.equals(QUIET.get(world.options().of(Setting.QUIET_VICTIM)))) {
+            process.strikes().after(1, actor, random.nextBoolean(), isError);
         }
     }
 

@@ -33,7 +33,8 @@ final class WorldOptions {
             Fault.FALSE_ALARM.key(),
             Setting.DISTANCE_MICROS.key(),
             Setting.ANNOUNCING.key(),
-            Setting.OLDER_MEMBER.key());
+            Setting.OLDER_MEMBER.key(),
+            Setting.QUIET_VICTIM.key());
 
     /** Most programs are through in seconds, and must meet faults in that time. */
     private static final long FAULTS_FACTOR = 2;
