@@ -7,6 +7,7 @@ import dev.akkad.sim.loop.Host;
 import dev.akkad.sim.network.Network;
 import dev.akkad.sim.options.Fault;
 import dev.akkad.sim.options.Setting;
+import dev.akkad.sim.report.Coverage;
 import dev.akkad.store.memory.DiskFaults.File;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -323,11 +324,15 @@ public final class Nemesis {
         SimMember.Process process = member.process();
         if (isOn && process != null && SHORT_LIVED.contains(actor)) {
             process.strikes().after(1 + random.nextInt(2), actor, random.nextBoolean(), isError);
-        } else if (isOn
-                && process != null
-                && actor.equals(QUIET.get(world.options().of(Setting.QUIET_VICTIM)))) {
+        } else if (isOn && process != null && isQuietVictim(actor)) {
             process.strikes().after(1, actor, random.nextBoolean(), isError);
         }
+    }
+
+    /** Only until its first strike, because one in every process could keep a member from ever serving. */
+    private boolean isQuietVictim(String actor) {
+        return actor.equals(QUIET.get(world.options().of(Setting.QUIET_VICTIM)))
+                && world.tally().of(Coverage.STRUCK + actor) == 0;
     }
 
     private static void strikeNext(SimMember member, String actor) {
