@@ -7,7 +7,6 @@ import dev.akkad.sim.loop.Host;
 import dev.akkad.sim.network.Network;
 import dev.akkad.sim.options.Fault;
 import dev.akkad.sim.options.Setting;
-import dev.akkad.sim.report.Coverage;
 import dev.akkad.store.memory.DiskFaults.File;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -25,24 +24,15 @@ public final class Nemesis {
     private static final int STEPS_MAX = 60;
     private static final long CLEAR_AGAIN_NANOS = TimeUnit.SECONDS.toNanos(15);
     private static final int RESTART_MILLIS_MAX = 6000;
-    /** An idle member handles about a hundred messages a second. */
-    private static final int MESSAGES_MAX = 100;
-
-    private static final int ITS_MESSAGES_MAX = 5;
     private static final int SLOW_MICROS_MAX = 3000;
     private static final int JUMP_MILLIS_MAX = 5000;
     /** Some dozen writes. */
     private static final int FREE_BYTES_MAX = 4096;
 
-    /** Actors that a strike at a random moment would hardly ever meet. */
-    private static final Set<String> SHORT_LIVED = Set.of("export", "overflow");
-
-    /** Actors that get so few messages that a strike is usually replaced by the next before it meets one. */
-    private static final Map<Long, String> QUIET = Map.of(1L, "membership", 2L, "reader-history");
-
     private final World world;
     private final Effects effects;
     private final SplittableRandom random;
+    private final Striker striker;
     private final Map<Fault, Runnable> actions = new EnumMap<>(Fault.class);
     private final Set<SimMember> restarting = new HashSet<>();
     private boolean stopped;
@@ -52,6 +42,7 @@ public final class Nemesis {
         this.world = world;
         this.effects = new Effects(world);
         this.random = world.options().stream("nemesis");
+        this.striker = new Striker(world, random);
         actions.put(Fault.CRASH, () -> crashSoon(world.randomMember(random)));
         actions.put(Fault.CRASH_LOOP, this::crashLoop);
         actions.put(Fault.CRASH_ALL, () -> world.members().forEach(member -> within(20, () -> crash(member))));
@@ -92,11 +83,11 @@ public final class Nemesis {
         actions.put(Fault.KILL_KEYSPACE, () -> kill(ActorKind.KEYSPACE));
         actions.put(Fault.KILL_LEASE_MANAGER, () -> kill(ActorKind.LEASE_MANAGER));
         actions.put(Fault.KILL_WATCH_SESSIONS, () -> kill(ActorKind.WATCH_SESSIONS));
-        actions.put(Fault.STRIKE, () -> strikeAnyActor(false));
-        actions.put(Fault.STRIKE_ERROR, () -> strikeAnyActor(true));
-        actions.put(Fault.KILL_STORE_WRITER, () -> strikeNext(leaderOrRandom(), "store-writer"));
-        actions.put(Fault.KILL_SNAPSHOT_SENDER, () -> strikeNext(leader(), "snapshot-sender"));
-        actions.put(Fault.KILL_SNAPSHOT_RECEIVER, () -> strikeNext(world.randomMember(random), "snapshots"));
+        actions.put(Fault.STRIKE, () -> striker.strikeAnyActor(leaderOrRandom(), false));
+        actions.put(Fault.STRIKE_ERROR, () -> striker.strikeAnyActor(leaderOrRandom(), true));
+        actions.put(Fault.KILL_STORE_WRITER, () -> Striker.strikeNext(leaderOrRandom(), "store-writer"));
+        actions.put(Fault.KILL_SNAPSHOT_SENDER, () -> Striker.strikeNext(leader(), "snapshot-sender"));
+        actions.put(Fault.KILL_SNAPSHOT_RECEIVER, () -> Striker.strikeNext(world.randomMember(random), "snapshots"));
         actions.put(Fault.WIPE, this::wipe);
         actions.put(Fault.BUSY, () -> keepBusy(leaderOrRandom()));
         actions.put(Fault.STORE_STUCK, this::stickStore);
@@ -319,41 +310,8 @@ public final class Nemesis {
 
     /** Called when a process spawns its first actor of a kind. */
     void spawned(SimMember member, String actor) {
-        boolean isError = world.options().perMinute(Fault.STRIKE) == 0;
-        boolean isOn = !stopped && (!isError || world.options().perMinute(Fault.STRIKE_ERROR) > 0);
-        SimMember.Process process = member.process();
-        if (isOn && process != null && SHORT_LIVED.contains(actor)) {
-            process.strikes().after(1 + random.nextInt(2), actor, random.nextBoolean(), isError);
-        } else if (isOn && process != null && isQuietVictim(actor)) {
-            process.strikes().after(1, actor, random.nextBoolean(), isError);
-        }
-    }
-
-    /** Only until its first strike, because one in every process could keep a member from ever serving. */
-    private boolean isQuietVictim(String actor) {
-        return actor.equals(QUIET.get(world.options().of(Setting.QUIET_VICTIM)))
-                && world.tally().of(Coverage.STRUCK + actor) == 0;
-    }
-
-    private static void strikeNext(SimMember member, String actor) {
-        SimMember.Process process = member.process();
-        if (process != null) {
-            process.strikes().after(1, actor, false, false);
-        }
-    }
-
-    private void strikeAnyActor(boolean isError) {
-        SimMember.Process process = leaderOrRandom().process();
-        if (process != null) {
-            // A few actors handle most messages, so half of the strikes choose their target by name.
-            List<String> names = process.strikes().names();
-            boolean isNamed = random.nextBoolean() && !names.isEmpty();
-            process.strikes()
-                    .after(
-                            1 + random.nextInt(isNamed ? ITS_MESSAGES_MAX : MESSAGES_MAX),
-                            isNamed ? names.get(random.nextInt(names.size())) : null,
-                            random.nextBoolean(),
-                            isError);
+        if (!stopped) {
+            striker.spawned(member, actor);
         }
     }
 
