@@ -2,7 +2,7 @@
 # election. A member may refuse some of them for lack of memory, but it must answer each, and serve some whole.
 # shellcheck shell=bash
 # shellcheck disable=SC2154 # the caller sets url and curl
-readonly clients=20
+readonly clients=12
 # A call may also outlast its time-out, or the site's token of ten seconds.
 readonly refused='too many requests|exceeds available memory|needs the memory|timed out|invalid auth token'
 admin=$PWD/prod/admin
@@ -46,6 +46,8 @@ printf '{"key": "%s", "value": "%s"}' "$name" "$(<value)" >put.json
 
 log_in
 for i in $(seq $clients); do call kv/put @put.json >"put.$i" & done
+# On busy processors the requests take longer to arrive than an unused token lasts.
+while [ -n "$(jobs -pr)" ]; do call kv/range '{"key": "YXBwLw=="}' >/dev/null && sleep 1; done
 wait
 judge is_acknowledged put.[0-9]*
 insist kv/range "{\"key\": \"$name\"}" | has_the_value

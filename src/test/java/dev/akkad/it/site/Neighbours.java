@@ -61,7 +61,7 @@ final class Neighbours {
                         site.url(draw.victim()),
                         Judges.curl(),
                         Program.CHECKOUT.resolve("src/test/resources/site/large-values.sh")));
-        Violations.log("  large values: " + result);
+        Violations.log("  large values: exit %d, %s".formatted(result.exit(), result.stdout() + result.stderr()));
         if (isAlone) {
             result.ok();
         }
