@@ -19,7 +19,10 @@ call() { "${web[@]}" -H "Authorization: $token" "$url/v3/$1" -d "$2"; }
 # A single client comes back after a refusal. Prints the first other answer.
 insist() { # PATH BODY
   local end=$((SECONDS + 60))
-  while log_in && call "$1" "$2" >answer && grep -qE "$refused" answer && ((SECONDS < end)); do sleep 1; done
+  while log_in && call "$1" "$2" >answer && ((SECONDS < end)); do
+    [ -z "$token" ] || grep -qE "$refused" answer || break
+    sleep 1
+  done
   cat answer
 }
 
@@ -33,7 +36,7 @@ judge() { # TEST ANSWER...
     if "$1" <"$answer"; then
       served=$((served + 1))
     else
-      grep -qE "$refused" "$answer" || { echo "$answer: $(head -c 300 "$answer")" >&2 && return 1; }
+      head -n 1 "$answer" | grep -qE "$refused" || { echo "$answer: $(head -c 300 "$answer")" >&2 && return 1; }
     fi
   done
   echo "$served of $clients pass $1"
@@ -66,4 +69,5 @@ for i in $(seq $clients); do
   while kill -0 "${observers[i]}" 2>/dev/null && [ "$(wc -l <"observer.$i")" = 0 ]; do sleep 0.2; done
 done
 judge has_the_value observer.*
-insist lease/revoke "{\"ID\": \"$lease\"}" | is_acknowledged
+# A revocation that has timed out may have taken effect.
+insist lease/revoke "{\"ID\": \"$lease\"}" | grep -qE '"revision"|lease not found'
