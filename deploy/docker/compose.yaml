@@ -7,7 +7,7 @@ x-member: &member
   image: akkad:compose
   pull_policy: never
   restart: on-failure
-  # On SIGTERM a member transfers leadership and exits within two seconds, or ten if it must wait for its disk.
+  # On SIGTERM a member transfers leadership and exits within ten seconds, usually within two.
   stop_grace_period: 10s
   read_only: true
   tmpfs: [/tmp:exec]

@@ -21,11 +21,13 @@ public final class LastWrites {
 
     private static final Logger LOG = LoggerFactory.getLogger(LastWrites.class);
     private static final long MOMENT_MILLIS = 400;
+    /** If the last calls and the hand-over take longer, the rest of the stop may not fit into the usual grace. */
+    private static final long PROMPT_MILLIS = 200;
 
     private final MemberContext member;
     private final AtomicLong deadlineMillis = new AtomicLong(Long.MAX_VALUE);
     private volatile long answeredIndex = Long.MAX_VALUE;
-    private volatile boolean hasWaitedForJournal;
+    private volatile boolean isDelayed;
     private volatile boolean areFilesObsolete;
 
     LastWrites(MemberContext member) {
@@ -35,6 +37,7 @@ public final class LastWrites {
     /** The first call starts the clock of {@link #JOURNAL_WAIT_MAX}. */
     public void stopBegins() {
         deadlineMillis.accumulateAndGet(nowMillis() + JOURNAL_WAIT_MAX.toMillis(), Math::min);
+        isDelayed = true; // until await finds otherwise
     }
 
     private long nowMillis() {
@@ -60,10 +63,10 @@ public final class LastWrites {
         return Math.max(0, answered - kept);
     }
 
-    /** Whether the stop may take longer: the member is or was ahead of its journal, or belongs to a pair. */
+    /** Whether the stop may take longer, because of the journal, the last calls, the hand-over or a pair. */
     public boolean needsTime() {
         return entriesAhead() > 0
-                || hasWaitedForJournal
+                || isDelayed
                 || member.peerState().pair.status().isPresent();
     }
 
@@ -82,10 +85,11 @@ public final class LastWrites {
     long await(CompletableFuture<Void> barrier) {
         answeredIndex = member.machineState().appliedIndex();
         long ahead = entriesAhead();
+        long millisLeft = deadlineMillis.get() - nowMillis();
+        isDelayed = ahead > 0 || millisLeft < JOURNAL_WAIT_MAX.toMillis() - PROMPT_MILLIS;
         if (ahead > 0) {
-            hasWaitedForJournal = true;
             LOG.atWarn().addKeyValue("answered-entries", ahead).log("waiting for the journal before stopping");
-            waitFor(barrier, deadlineMillis.get() - nowMillis());
+            waitFor(barrier, millisLeft);
             ahead = entriesAhead();
         }
         if (ahead == 0) {

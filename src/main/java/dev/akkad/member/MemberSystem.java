@@ -67,7 +67,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class MemberSystem {
     private static final Logger LOG = LoggerFactory.getLogger(MemberSystem.class);
-    private static final long HAND_OVER_MILLIS_MAX = 700;
+    /** A leader that exits without a successor costs every client an election, so it is patient. */
+    private static final long HAND_OVER_MILLIS_MAX = 3_000;
 
     private final HostedMember hosted;
     private final MemberContext member;
@@ -283,6 +284,10 @@ public final class MemberSystem {
     /** By its store at the start, or else by its flags. */
     public boolean mayBeLoneFounder() {
         return (storedUrls.isEmpty() ? member.env().settings().founding().size() : storedUrls.size()) == 1;
+    }
+
+    public boolean hasLeader() {
+        return member.raftState().view().leader() != 0;
     }
 
     /** Blocks for at most {@code wait}; false once the member has known a leader, or stops. */

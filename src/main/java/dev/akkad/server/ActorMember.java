@@ -50,8 +50,10 @@ import org.slf4j.LoggerFactory;
 /** A member's actors together with its client port: what {@code bin/akkad} runs. */
 public final class ActorMember implements RunningMember {
     private static final Logger LOG = LoggerFactory.getLogger(ActorMember.class);
-    /** Part of the two seconds allowed for shutdown; without a leader, calls would wait longer than that. */
-    private static final long DRAIN_MILLIS_MAX = 700;
+    /** Long enough for the calls of an overloaded cluster. With the hand-over, it leaves the journal two seconds. */
+    private static final long DRAIN_MILLIS_MAX = 3_000;
+    /** Without a leader, most calls would wait in vain. */
+    private static final long LEADERLESS_DRAIN_MILLIS_MAX = 700;
 
     private static final long TAKEOVER_MILLIS_MAX = 5_000;
 
@@ -405,8 +407,9 @@ public final class ActorMember implements RunningMember {
     }
 
     private void drainAndStop() {
-        long startNanos = System.nanoTime();
-        CompletionStage<Void> drained = ifPortIsOpen(open -> open.drain(DRAIN_MILLIS_MAX));
+        long millisMax = member.hasLeader() ? DRAIN_MILLIS_MAX : LEADERLESS_DRAIN_MILLIS_MAX;
+        CompletionStage<Void> drained = ifPortIsOpen(open -> open.drain(millisMax));
+        CompletionStage<Long> drainedNanos = drained.handle((done, failure) -> System.nanoTime());
         var unused = drained.thenCompose(done -> member.stop()).whenComplete((done, failure) -> {
             if (failure != null) {
                 LOG.warn("did not stop cleanly", failure);
@@ -414,7 +417,7 @@ public final class ActorMember implements RunningMember {
             closeExtras.run();
             ifPortIsOpen(ClientPort::close)
                     .thenCompose(closed -> threads.close())
-                    .thenCompose(closed -> clients.stopTracing(startNanos))
+                    .thenCompose(closed -> drainedNanos.thenCompose(clients::stopTracing))
                     .thenRun(() -> termination.complete(ExitCode.STOPPED));
         });
     }

@@ -100,8 +100,8 @@ final class OversightHook implements AutoCloseable {
     }
 
     /** Call when the connections are closed, which ends the spans of streams. */
-    CompletionStage<Void> stopTracing(long shutdownStartNanos) {
-        return TracingHook.stop(oversight.tracer(), shutdownStartNanos);
+    CompletionStage<Void> stopTracing(long sinceNanos) {
+        return TracingHook.stop(oversight.tracer(), sinceNanos);
     }
 
     private void stopReloads() {

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stops the process within two seconds, or within ten if a member is ahead of its journal or belongs to a pair.
+ * Stops the process within two seconds, or within ten if a member waits for calls, a successor or its journal.
  *
  * <p>On SIGTERM or SIGINT the members are asked to stop, and the process halts when they have, or after
  * {@value #GRACE_MILLIS} ms at the latest. {@link LastWrites} that need time add {@link #JOURNAL_MILLIS} to that. An

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 final class TracingHook {
     private static final Logger LOG = LoggerFactory.getLogger(TracingHook.class);
 
-    /** From the start of a shutdown, for which {@link Stopper} allows little more. */
+    /** From the end of the last call. {@link Stopper} allows little more. */
     private static final Duration FLUSH_DEADLINE = Duration.ofMillis(1500);
 
     private TracingHook() {}
@@ -41,7 +41,7 @@ final class TracingHook {
         }
     }
 
-    /** Sends the remaining spans, if the shutdown that began at {@code sinceNanos} leaves time for it. */
+    /** Sends the remaining spans, if there is time left since the last call ended at {@code sinceNanos}. */
     static CompletionStage<Void> stop(@Nullable CallTracer tracer, long sinceNanos) {
         if (tracer == null) {
             return CompletableFuture.completedStage(null);

@@ -9,8 +9,8 @@
  *   <li>A refused start prints one line, and exits with 2 if a restart cannot help.
  *   <li>Ports and settings are checked before the data directory is created.
  *   <li>Once a member has data, its identity comes from the directory and not from the flags.
- *   <li>The process exits within two seconds of SIGTERM, or ten if a member is ahead of its journal. It exits at once
- *       after a broken invariant.
+ *   <li>The process exits within two seconds of SIGTERM, or ten if a member waits for calls, a successor or its
+ *       journal. It exits at once after a broken invariant.
  *   <li>Only {@code LabHook} refers to the lab.
  * </ul>
  */

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A member that has answered the entries up to 10, while its journal ends at 7. */
@@ -57,6 +58,20 @@ final class LastWritesTest {
 
         assertThat(writes.await(barrier)).isZero();
         assertThat(writes.needsTime()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, false", "1000, true"})
+    void slowCallsOrASlowHandOverProlongTheStop(long millis, boolean isProlonged) {
+        member.raftState().publishJournaledIndex(10);
+        barrier.complete(null);
+        writes.stopBegins();
+        clock.pass(millis);
+        assertThat(writes.needsTime()).as("while they go on").isTrue();
+
+        assertThat(writes.await(barrier)).isZero();
+
+        assertThat(writes.needsTime()).isEqualTo(isProlonged);
     }
 
     @ParameterizedTest

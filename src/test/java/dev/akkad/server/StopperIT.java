@@ -47,7 +47,7 @@ final class StopperIT {
     void aMemberThatNeverStopsDoesNotPreventTheHalt() {
         assertThat(run("stderr", STUCK).exit()).isEqualTo(ExitCode.STOPPED);
         assertThat(List.of(Stopper.GRACE_MILLIS, Stopper.HALT_MILLIS))
-                .as("the manual promises two seconds")
+                .as("a stop that waits for nothing takes at most two seconds")
                 .allMatch(millis -> millis <= 2_000);
         assertThat(Stopper.HALT_MILLIS + Stopper.JOURNAL_MILLIS)
                 .as("systemd's unit and Docker kill it after ten seconds")
