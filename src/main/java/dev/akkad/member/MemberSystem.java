@@ -67,8 +67,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class MemberSystem {
     private static final Logger LOG = LoggerFactory.getLogger(MemberSystem.class);
-    /** A leader that exits without a successor costs every client an election, so it is patient. */
-    private static final long HAND_OVER_MILLIS_MAX = 3_000;
 
     private final HostedMember hosted;
     private final MemberContext member;
@@ -336,11 +334,11 @@ public final class MemberSystem {
      * Transfers leadership if this member has it, then stops every actor and releases the data directory. If it leaves
      * answered entries behind, it first reports that as fatal, because the rest may hang on the same disk.
      */
-    public CompletionStage<Void> stop() {
+    public CompletionStage<Void> stop(long handOverMillisMax) {
         lastWrites.stopBegins();
         member.inFlight().beginStop();
         return node.handOver()
-                .completeOnTimeout(null, HAND_OVER_MILLIS_MAX, TimeUnit.MILLISECONDS)
+                .completeOnTimeout(null, handOverMillisMax, TimeUnit.MILLISECONDS)
                 .thenRun(() -> {
                     node.failRequests();
                     node.snapshots.failAll(EtcdError.STOPPED);

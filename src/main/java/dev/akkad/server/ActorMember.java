@@ -50,10 +50,10 @@ import org.slf4j.LoggerFactory;
 /** A member's actors together with its client port: what {@code bin/akkad} runs. */
 public final class ActorMember implements RunningMember {
     private static final Logger LOG = LoggerFactory.getLogger(ActorMember.class);
-    /** Long enough for the calls of an overloaded cluster. With the hand-over, it leaves the journal two seconds. */
-    private static final long DRAIN_MILLIS_MAX = 3_000;
-    /** Without a leader, most calls would wait in vain. */
-    private static final long LEADERLESS_DRAIN_MILLIS_MAX = 700;
+    /** How long a stop waits for its calls, and again for a successor. An overloaded cluster needs seconds. */
+    private static final long PATIENT_MILLIS = 3_000;
+    /** The same where waiting is mostly in vain: without a leader, after a failure, or if a takeover has timed out. */
+    private static final long HASTY_MILLIS = 700;
 
     private static final long TAKEOVER_MILLIS_MAX = 5_000;
 
@@ -398,19 +398,20 @@ public final class ActorMember implements RunningMember {
         }
         member.lastWrites().stopBegins();
         CompletableFuture<Void> left = member.node().leavePair();
-        if (left.isDone() || termination.isDone() || disqualification.isDone()) {
-            drainAndStop();
+        boolean hasFailed = termination.isDone() || disqualification.isDone();
+        if (left.isDone() || hasFailed) {
+            drainAndStop(!hasFailed);
         } else {
-            var unused = left.completeOnTimeout(null, TAKEOVER_MILLIS_MAX, TimeUnit.MILLISECONDS)
-                    .thenRunAsync(this::drainAndStop, new FreshThread("akkad-drain"));
+            var unused = left.orTimeout(TAKEOVER_MILLIS_MAX, TimeUnit.MILLISECONDS)
+                    .whenCompleteAsync((done, late) -> drainAndStop(late == null), new FreshThread("akkad-drain"));
         }
     }
 
-    private void drainAndStop() {
-        long millisMax = member.hasLeader() ? DRAIN_MILLIS_MAX : LEADERLESS_DRAIN_MILLIS_MAX;
+    private void drainAndStop(boolean isOrderly) {
+        long millisMax = isOrderly && member.hasLeader() ? PATIENT_MILLIS : HASTY_MILLIS;
         CompletionStage<Void> drained = ifPortIsOpen(open -> open.drain(millisMax));
         CompletionStage<Long> drainedNanos = drained.handle((done, failure) -> System.nanoTime());
-        var unused = drained.thenCompose(done -> member.stop()).whenComplete((done, failure) -> {
+        var unused = drained.thenCompose(done -> member.stop(millisMax)).whenComplete((done, failure) -> {
             if (failure != null) {
                 LOG.warn("did not stop cleanly", failure);
             }

@@ -214,7 +214,7 @@ final class ActorDeathsTest {
                     .isEqualTo(keys.size());
             assertThat(ends).isEmpty();
         } finally {
-            within(system.stop().toCompletableFuture());
+            within(system.stop(700).toCompletableFuture());
         }
     }
 
@@ -256,7 +256,7 @@ final class ActorDeathsTest {
                 assertThat(within(put(system.node(), kind.name(), 0))).isInstanceOf(Outcome.Done.class);
             }
         } finally {
-            within(system.stop().toCompletableFuture());
+            within(system.stop(700).toCompletableFuture());
         }
     }
 
@@ -284,7 +284,7 @@ final class ActorDeathsTest {
                 assertThat(within(end)).startsWith("INVARIANT: actor " + actor + " met a broken invariant");
                 assertThat(within(ask(node::linearize))).isEqualTo(new Outcome.Refused(EtcdError.STOPPED));
             } finally {
-                within(system.stop().toCompletableFuture());
+                within(system.stop(700).toCompletableFuture());
             }
         }
     }

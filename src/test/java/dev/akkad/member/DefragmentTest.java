@@ -131,7 +131,7 @@ final class DefragmentTest {
             assertThat(within(next)).isEqualTo(new Outcome.Done(new Response.Done(1)));
         } finally {
             slow.allowed.countDown();
-            within(system.stop().toCompletableFuture());
+            within(system.stop(700).toCompletableFuture());
         }
     }
 }

@@ -32,6 +32,12 @@ final class LeaderTransfers {
     }
 
     private final List<Waiting> waiting = new ArrayList<>();
+    private boolean insists;
+
+    /** Repeats failed transfers from now on. If a leader exits without a successor, writes wait even longer. */
+    void insist() {
+        insists = true;
+    }
 
     /**
      * @param target who should lead, 0 = nobody
@@ -55,7 +61,7 @@ final class LeaderTransfers {
     Input next(long transferring, LongPredicate isLoading) {
         for (Waiting each : waiting) {
             if (each.begun != 0 && each.begun != transferring) {
-                each.hasEnded = !isLoading.test(each.begun);
+                each.hasEnded = !insists && !isLoading.test(each.begun);
                 each.begun = 0;
             }
             long to = each.begun == 0 && !each.hasEnded && each.isWanted.getAsBoolean() ? each.target.getAsLong() : 0;

@@ -551,6 +551,9 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
 
     private Behavior<RaftCommand> onHandOver(HandOver request) {
         tick(ticker.passed());
+        if (inFlight.isStopping()) {
+            transfers.insist();
+        }
         LongSupplier heir = () -> raft.heir(priorities::rank);
         transfers.await(heir, leader -> raft.heir() == 0, () -> true, request.done()); // a non-leader has no heir
         return settle();

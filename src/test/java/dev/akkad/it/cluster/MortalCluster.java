@@ -275,7 +275,7 @@ public final class MortalCluster implements Members, AutoCloseable {
 
         private void stop() {
             if (!gone.isDone()) {
-                await("a stop", system.stop().toCompletableFuture());
+                await("a stop", system.stop(700).toCompletableFuture());
                 gone.complete(null);
                 open.forEach(call -> call.answer().complete(new Outcome.Refused(EtcdError.STOPPED)));
             }

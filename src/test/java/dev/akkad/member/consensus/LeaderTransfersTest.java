@@ -78,6 +78,16 @@ final class LeaderTransfersTest {
     }
 
     @Test
+    void aLeaderThatStopsRepeatsATransferThatTimedOut() {
+        transfers.insist();
+        transfers.await(() -> 3, leader -> leader == 3, () -> true, () -> {});
+        assertThat(transfers.next(0, id -> false)).isNotNull();
+        assertThat(transfers.next(3, id -> false)).isNull();
+
+        assertThat(transfers.next(0, id -> false)).isEqualTo(new Input.TransferLeadership(3));
+    }
+
+    @Test
     void aTransferDoesNotBeginAfterItsCallerGaveUp() {
         transfers.await(() -> 3, leader -> leader == 3, () -> false, () -> {});
 

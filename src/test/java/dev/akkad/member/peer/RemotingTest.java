@@ -99,7 +99,7 @@ final class RemotingTest {
     @AfterEach
     void stop() {
         members.stream()
-                .map(member -> member.system.stop().toCompletableFuture())
+                .map(member -> member.system.stop(700).toCompletableFuture())
                 .toList()
                 .forEach(RemotingTest::within);
     }
