@@ -3,6 +3,7 @@ package dev.akkad.it.cluster;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -23,6 +24,22 @@ public final class FileTree {
         SortedMap<Path, String> hashes = new TreeMap<>();
         for (Path path : all(root)) {
             hashes.put(root.relativize(path), Files.isDirectory(path) ? "directory" : hash(Files.readAllBytes(path)));
+        }
+        return hashes;
+    }
+
+    /** The same for a witness, without the uploads that come and go whenever a running member checks it. */
+    public static SortedMap<Path, String> objects(Path witness) throws IOException {
+        SortedMap<Path, String> hashes = new TreeMap<>();
+        try (DirectoryStream<Path> children = Files.newDirectoryStream(witness)) {
+            for (Path child : children) {
+                if (Files.isDirectory(child)) {
+                    hashes.put(child, "directory");
+                    hashes.putAll(objects(child));
+                } else if (!child.getFileName().toString().startsWith(".akkad-upload-")) {
+                    hashes.put(child, hash(Files.readAllBytes(child)));
+                }
+            }
         }
         return hashes;
     }

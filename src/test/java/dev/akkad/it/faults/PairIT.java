@@ -155,13 +155,13 @@ final class PairIT {
         TestPair pair = create().healthy();
         pair.member(1).kill();
         pair.write(0, "k");
-        SortedMap<Path, String> witness = FileTree.hashes(directory.resolve("witness"));
+        SortedMap<Path, String> witness = FileTree.objects(directory.resolve("witness"));
 
         pair.member(1).flags("--force-new-cluster");
         pair.cluster().launch(1);
 
         Refusals.await(pair.member(1), "goes on alone, at " + pair.member(0).name());
-        assertThat(FileTree.hashes(directory.resolve("witness"))).isEqualTo(witness);
+        assertThat(FileTree.objects(directory.resolve("witness"))).isEqualTo(witness);
         pair.member(1).flags("--force-new-cluster=false");
         assertThat(pair.healthy().cluster().client(1).count("k", "l")).isOne();
     }

@@ -111,7 +111,7 @@ final class PairRecoveryIT {
         awaitLog(cluster.member(0), "may lack the last writes");
         assertThat(DataDir.isFounded(file(0, "data"))).isFalse();
 
-        SortedMap<Path, String> unfenced = FileTree.hashes(witness);
+        SortedMap<Path, String> unfenced = FileTree.objects(witness);
         cluster.members().forEach(member -> member.terminate(LIMIT));
         assertThat(recover(1, "--compare").ok()).contains("loses whatever the other member wrote");
         FileTree.delete(file(1, "data"));
@@ -127,7 +127,7 @@ final class PairRecoveryIT {
                                 file(1, "trial"))
                         .stderr())
                 .contains("backup rehearse");
-        assertThat(FileTree.hashes(witness)).isEqualTo(unfenced);
+        assertThat(FileTree.objects(witness)).isEqualTo(unfenced);
         assertThat(recover(1, identity).ok()).contains("fenced the witness");
 
         FileTree.delete(file(0, "data"));
@@ -141,9 +141,9 @@ final class PairRecoveryIT {
         assertThat(ctl(0, "get", "k").ok()).contains("alone");
         cluster.members().forEach(ClusterMember::kill);
         FileTree.delete(file(0, "data"));
-        SortedMap<Path, String> paired = FileTree.hashes(witness);
+        SortedMap<Path, String> paired = FileTree.objects(witness);
         assertThat(recover(0, identity).stderr()).contains("recovered on m2 already");
-        assertThat(FileTree.hashes(witness)).isEqualTo(paired);
+        assertThat(FileTree.objects(witness)).isEqualTo(paired);
     }
 
     @Test
@@ -217,13 +217,13 @@ final class PairRecoveryIT {
                         .replace(
                                 ":" + cluster.member(0).peerPort(),
                                 ":" + Ports.free(1).get(0)));
-        SortedMap<Path, String> unfenced = FileTree.hashes(witness);
+        SortedMap<Path, String> unfenced = FileTree.objects(witness);
 
         assertThat(recover(1, identity).stderr())
                 .contains("The backup's heartbeat advances")
                 .doesNotContain("majority");
 
-        assertThat(FileTree.hashes(witness)).isEqualTo(unfenced);
+        assertThat(FileTree.objects(witness)).isEqualTo(unfenced);
         assertThat(file(1, "data")).doesNotExist();
     }
 
