@@ -141,9 +141,9 @@ final class PairRecoveryIT {
         assertThat(ctl(0, "get", "k").ok()).contains("alone");
         cluster.members().forEach(ClusterMember::kill);
         FileTree.delete(file(0, "data"));
-        SortedMap<Path, String> paired = FileTree.objects(witness);
+        SortedMap<Path, String> paired = FileTree.hashes(witness);
         assertThat(recover(0, identity).stderr()).contains("recovered on m2 already");
-        assertThat(FileTree.objects(witness)).isEqualTo(paired);
+        assertThat(FileTree.hashes(witness)).isEqualTo(paired);
     }
 
     @Test
