@@ -12,9 +12,6 @@ import java.util.function.BooleanSupplier;
 public final class PairStates {
     public static final Duration LIMIT = Duration.ofMinutes(2);
 
-    /** A pair may wait 150 s for its clients to dial a member that has returned, and is healthy only afterwards. */
-    private static final Duration STATE_LIMIT = LIMIT.plusSeconds(150);
-
     private PairStates() {}
 
     /** Creates the directory {@code witness} beside the members' data. */
@@ -32,7 +29,6 @@ public final class PairStates {
         await(
                 member,
                 state,
-                STATE_LIMIT,
                 () -> member.log()
                         .lines()
                         .filter(line -> line.contains("the pair's status has changed"))
@@ -41,11 +37,11 @@ public final class PairStates {
     }
 
     public static void awaitLog(ClusterMember member, String text) {
-        await(member, text, LIMIT, () -> member.log().contains(text));
+        await(member, text, () -> member.log().contains(text));
     }
 
-    private static void await(ClusterMember member, String text, Duration limit, BooleanSupplier condition) {
-        Eventually.holds(member.name() + " logs " + text, limit, () -> {
+    private static void await(ClusterMember member, String text, BooleanSupplier condition) {
+        Eventually.holds(member.name() + " logs " + text, LIMIT, () -> {
             boolean wasAlive = member.isAlive();
             boolean holds = condition.getAsBoolean();
             assertThat(holds || wasAlive).as(member::lastLines).isTrue();
