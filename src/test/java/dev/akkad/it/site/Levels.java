@@ -16,9 +16,12 @@ final class Levels {
     /** So that a leak of one object for each connection, or for a hundredth of the calls, shows within the hour. */
     private static final long OBJECTS_GROWTH_MAX = 200;
 
-    /** The table's own statistics include strings that have been collected, but its listing does not. */
-    private static final String COUNT_INTERNED =
-            "\"$JAVA_HOME/bin/jcmd\" $pid VM.stringtable -verbose | grep -acE '^[0-9]+: '";
+    /**
+     * The table's own statistics include strings that have been collected, but its listing does not. The process stands
+     * still during the listing, which takes seconds if it is streamed.
+     */
+    private static final String COUNT_INTERNED = "\"$JAVA_HOME/bin/jcmd\" -J-Djdk.attach.allowStreamingOutput=false"
+            + " $pid VM.stringtable -verbose | grep -acE '^[0-9]+: '";
 
     private enum Resource {
         RESIDENT_KIB(20 << 10, "awk '/^RssAnon/ { print $2 }' /proc/$pid/status"),

@@ -84,7 +84,7 @@ final class LongRunIT {
             Thread renewals = site.violations().start("renewals", () -> renewUntilInterrupted(operator));
             try {
                 Fleet fleet = new Fleet(traffic, LENGTH.isZero() ? 2_000 : 5_000);
-                play(site, new Incidents(site, operator, traffic, catalog, fleet, SEED), deck);
+                play(site, operator, new Incidents(site, operator, traffic, catalog, fleet, SEED), deck);
                 traffic.awaitEach("lists the catalog");
             } finally {
                 renewals.interrupt();
@@ -104,14 +104,14 @@ final class LongRunIT {
         }
     }
 
-    private static void play(Site site, Incidents incidents, List<Incident> deck) {
+    private static void play(Site site, Operator operator, Incidents incidents, List<Incident> deck) {
         List<Levels> levels = List.of();
         if (LENGTH.isZero()) {
             incidents.play(
                     deck.stream().filter(incident -> !LAST.contains(incident)).toList(), Set.of(), () -> true);
         } else {
             long end = System.nanoTime() + LENGTH.toNanos();
-            levels = playWithoutRestarts(site, incidents, deck, end - LENGTH.toNanos() / 2);
+            levels = playWithoutRestarts(site, operator, incidents, deck, end - LENGTH.toNanos() / 2);
             incidents.play(deck, Set.of(), () -> true);
             while (System.nanoTime() < end) {
                 incidents.play(deck, Set.of(), () -> System.nanoTime() < end);
@@ -125,7 +125,8 @@ final class LongRunIT {
     }
 
     /** A restart hides a leak, so one member and the backup run throughout the first half. */
-    private static List<Levels> playWithoutRestarts(Site site, Incidents incidents, List<Incident> all, long end) {
+    private static List<Levels> playWithoutRestarts(
+            Site site, Operator operator, Incidents incidents, List<Incident> all, long end) {
         Service spared = site.members().get(Math.floorMod(SEED, site.members().size()));
         List<Levels> levels =
                 List.of(new Levels(site, spared, "prod/" + spared.name()), new Levels(site, site.backup(), "backups"));
@@ -134,6 +135,8 @@ final class LongRunIT {
         while (System.nanoTime() < end) {
             incidents.play(deck, Set.of(spared), () -> {
                 levels.forEach(Levels::sample);
+                // A sample pauses the member. If its peer has taken over, the next round would meet a single copy.
+                operator.settle();
                 return System.nanoTime() < end;
             });
         }
