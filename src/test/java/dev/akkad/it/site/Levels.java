@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** The resources of one process over time, and the live objects of each class; see {@link Growth}. */
@@ -22,6 +23,9 @@ final class Levels {
      */
     private static final String COUNT_INTERNED = "\"$JAVA_HOME/bin/jcmd\" -J-Djdk.attach.allowStreamingOutput=false"
             + " $pid VM.stringtable -verbose | grep -acE '^[0-9]+: '";
+
+    /** The counts say that a class grows, but only two heap dumps say who holds its objects. */
+    private static final Set<Integer> SAMPLES_WITH_DUMP = Set.of(1, 9, 17, 25);
 
     private enum Resource {
         RESIDENT_KIB(20 << 10, "awk '/^RssAnon/ { print $2 }' /proc/$pid/status"),
@@ -64,6 +68,11 @@ final class Levels {
         }
         long interned = Long.parseLong(site.run(variables + COUNT_INTERNED).ok());
         histograms.add(LiveObjects.count(Site.read(site.resolve("histogram")), interned));
+        if (SAMPLES_WITH_DUMP.contains(histograms.size())) {
+            String dump = "%s-%d.hprof".formatted(service.name(), histograms.size());
+            site.run(variables + "\"$JAVA_HOME/bin/jcmd\" $pid GC.heap_dump \"$PWD/" + dump + "\"")
+                    .ok();
+        }
     }
 
     void log() {

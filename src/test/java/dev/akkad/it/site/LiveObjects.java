@@ -27,10 +27,11 @@ final class LiveObjects {
                     1,
                     List.of("java.util.ImmutableCollections$ListN", "[Ljava.lang.Object;")),
             new Buffer("dev.akkad.api.console.EventLog$Event", 900, 1, List.of()),
+            // The strings are the token, its user and the id of that user's password.
             new Buffer(
                     "dev.akkad.member.client.auth.Jwt$Verified",
                     1000,
-                    2,
+                    3,
                     List.of("dev.akkad.member.client.auth.Jwt$Claims", "java.util.LinkedHashMap$Entry")),
             // Akka's caches of actor paths gain a few with each restart of a peer. The paths themselves still count.
             new Buffer("akka.remote.RemoteActorRef", 1024, 9, List.of()));

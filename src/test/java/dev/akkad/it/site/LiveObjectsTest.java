@@ -16,7 +16,7 @@ final class LiveObjectsTest {
         assertThat(withTokens(1300))
                 .containsEntry("dev.akkad.member.client.auth.Jwt$Verified", 300L)
                 .containsEntry("java.util.LinkedHashMap$Entry", 370L)
-                .containsEntry("java.lang.String", 5300L);
+                .containsEntry("java.lang.String", 5600L);
     }
 
     @Test
@@ -42,7 +42,7 @@ final class LiveObjectsTest {
                    2:          %d         120000  java.lang.String (java.base@17)
                    3:          %d          40000  java.util.LinkedHashMap$Entry (java.base@17)
                    4:          %d          32000  dev.akkad.member.client.auth.Jwt$Verified
-                """.formatted(6000 + 2 * tokens, 5000 + 2 * tokens, 70 + tokens, tokens);
+                """.formatted(6000 + 3 * tokens, 5000 + 3 * tokens, 70 + tokens, tokens);
         return LiveObjects.count(histogram, 300);
     }
 }
