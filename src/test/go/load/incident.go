@@ -23,6 +23,8 @@ const (
 	incidentTTL      = 15
 	// Each picks a member by chance, so it takes several to have one at the member that fails.
 	incidentHolders = 6
+	// Go's client resumes a quiet watch where it last heard of it, and a long incident can outlast that history.
+	progressInterval = 5 * time.Second
 )
 
 // An impact is what the clients noticed of an incident.
@@ -117,6 +119,12 @@ func (i *incident) hold(config clientv3.Config, number int) (h holder, err error
 		return h, err
 	}
 	h.watch = conn.Watch(context.Background(), i.prefix+"end")
+	go func() {
+		for range time.Tick(progressInterval) {
+			// A request that fails leaves the watch at its older revision, and the watch itself is judged.
+			_ = conn.RequestProgress(context.Background())
+		}
+	}()
 	h.lock = concurrency.NewMutex(h.session, fmt.Sprint(i.prefix, "lock", number))
 	return h, h.lock.Lock(context.Background())
 }
@@ -202,14 +210,22 @@ func (i *incident) check(holders []holder) error {
 		return err
 	}
 	for _, h := range holders {
-		var response clientv3.WatchResponse
-		select {
-		case response = <-h.watch:
-		case <-ctx.Done():
-		}
-		if len(response.Events) == 0 {
+		if !h.getsEvent(ctx) {
 			i.impact.EndedWatches++
 		}
 	}
 	return nil
+}
+
+func (h holder) getsEvent(ctx context.Context) bool {
+	for {
+		select {
+		case response, isOpen := <-h.watch:
+			if !isOpen || !response.IsProgressNotify() {
+				return len(response.Events) > 0
+			}
+		case <-ctx.Done():
+			return false
+		}
+	}
 }
