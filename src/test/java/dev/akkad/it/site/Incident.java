@@ -1,5 +1,6 @@
 package dev.akkad.it.site;
 
+import java.util.EnumSet;
 import java.util.Set;
 
 /** What happens at a site. */
@@ -54,6 +55,11 @@ enum Incident {
             return false;
         }
         if (isPair && strikesMember() && other.strikesMember()) {
+            return false;
+        }
+        // A volume from before a recovery keeps its member out until the operator acts, which is after the round.
+        // The tenant's check asks every member, and would wait for that one in vain.
+        if (EnumSet.of(this, other).equals(EnumSet.of(OLD_VOLUME, FULL_TENANT))) {
             return false;
         }
         return scope != other.scope || scope == Scope.MEMBER;
