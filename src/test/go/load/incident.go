@@ -72,13 +72,14 @@ func observeIncident(endpoints, folder string) (err error) {
 	}
 	i := &incident{conn: conn, prefix: fmt.Sprintf("incident/%d/", time.Now().UnixNano())}
 	i.impact.Failed = map[string]int{}
+	inputEnded, endInput := context.WithCancel(context.Background())
+	defer endInput()
 	holders := make([]holder, incidentHolders)
 	for n := range holders {
-		if holders[n], err = i.hold(config, n); err != nil {
+		if holders[n], err = i.hold(inputEnded, config, n); err != nil {
 			return err
 		}
 	}
-	inputEnded, endInput := context.WithCancel(context.Background())
 	running, stop := context.WithCancel(context.Background())
 	i.lastPut = time.Now()
 	i.repeat(running, "put", 10*time.Millisecond, func(ctx context.Context) error {
@@ -107,7 +108,7 @@ func observeIncident(endpoints, folder string) (err error) {
 	return json.NewEncoder(os.Stdout).Encode(i.impact)
 }
 
-func (i *incident) hold(config clientv3.Config, number int) (h holder, err error) {
+func (i *incident) hold(inputEnded context.Context, config clientv3.Config, number int) (h holder, err error) {
 	conn, err := clientv3.New(config)
 	if err != nil {
 		return h, err
@@ -121,6 +122,10 @@ func (i *incident) hold(config clientv3.Config, number int) (h holder, err error
 	h.watch = conn.Watch(context.Background(), i.prefix+"end")
 	go func() {
 		for range time.Tick(progressInterval) {
+			// The last event must come unasked, because a request would also wake a watch that is stuck.
+			if inputEnded.Err() != nil {
+				return
+			}
 			// A request that fails leaves the watch at its older revision, and the watch itself is judged.
 			_ = conn.RequestProgress(context.Background())
 		}
